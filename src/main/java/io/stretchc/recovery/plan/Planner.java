@@ -1,22 +1,8 @@
 package io.stretchc.recovery.plan;
 
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.BRIDGE;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.CONVERGE;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.EVACUATE;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.FALLBACK;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.HOME;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.PURGE;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.READMIT;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.RECOVER;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.REPLACE;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.RESTART;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.RESTORE;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.RETURN;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.STILL;
-import static io.stretchc.recovery.plan.PlanPreconditions.Purpose.UPGRADE;
-
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.PlanPreconditions.Purpose;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.change.ConvergePlanner;
 import io.stretchc.recovery.plan.context.Readmission;
@@ -35,11 +21,30 @@ import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
 import io.stretchc.recovery.plan.maintenance.StalePeers;
 import io.stretchc.recovery.plan.maintenance.UpgradePlanner;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Makes the plan for a scenario, refuses it with reasons, or says that there is nothing to do. Has no side effects. */
+/**
+ * Creates the plan for a scenario. Planning is a pure function of the topology, the snapshot and the scenario: it does
+ * no I/O, and the same input gives the same plan.
+ *
+ * <ol>
+ *   <li>Join the topology and the snapshot into a {@link PlanningContext}: reachable servers, members of the meta
+ *       group, and a {@link StreamAssessment} for each stream.
+ *   <li>Run the {@link PlanPreconditions} for this kind of plan. If any fails, return {@link PlanResult.Refused}.
+ *   <li>Create the scenario's planner (see the methods below), and let it decide what happens to each server and
+ *       stream. It refuses if it finds no safe choice, such as for a stream without a destination.
+ *   <li>Let it build the steps in order. Each step has preconditions, postconditions, a timeout, a risk and manual
+ *       instructions. If no step would change anything, return {@link PlanResult.NothingToDo}.
+ *   <li>Assemble the plan: add the steps for mirrors and sourcing streams, the warnings that follow from the steps, the
+ *       loss report and the point of no return. Return {@link PlanResult.Planned}.
+ * </ol>
+ *
+ * <p>{@link AbstractScenarioPlanner} defines steps 3 to 5. Two things happen elsewhere: the package {@code diagnosis}
+ * chooses the scenario if the operator names none, and {@code recovery.simulate} verifies the finished plan.
+ *
+ * <p>To add a scenario, add a record to {@link Scenario}, a method here, a {@link Purpose} with its checks, and a
+ * subclass of {@link AbstractScenarioPlanner}. The compiler then lists the other visitors that need a method.
+ */
 public final class Planner implements Scenario.Visitor<PlanResult> {
     private final PlanInput input;
 
@@ -47,132 +52,145 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         this.input = input;
     }
 
-    /** Makes a plan; the same input gives the same result. */
+    /** Returns the plan for a scenario, the reasons why there is none, or that there is nothing to do. */
     public static PlanResult plan(PlanInput input, Scenario scenario) {
         return scenario.accept(new Planner(input));
     }
 
     @Override
     public PlanResult recover(Scenario.Recover scenario) {
-        return possible(RECOVER, facts(scenario.site()), f -> new RecoverPlanner(f, scenario));
+        PlanningContext context = contextForSite(scenario.site());
+        return planIfAllowed(Purpose.RECOVER, context, () -> new RecoverPlanner(context, scenario));
     }
 
     @Override
     public PlanResult bridge(Scenario.Bridge scenario) {
-        return possible(BRIDGE, facts(scenario.site()), f -> new BridgePlanner(f, scenario));
+        PlanningContext context = contextForSite(scenario.site());
+        return planIfAllowed(Purpose.BRIDGE, context, () -> new BridgePlanner(context, scenario));
     }
 
     @Override
     public PlanResult restore(Scenario.Restore scenario) {
-        PlanningContext facts = facts(scenario.site());
+        PlanningContext context = contextForSite(scenario.site());
         if (scenario.sameNames()) {
-            return readmitted(scenario, facts, new Readmission(facts, facts.declaredVotersInSite(), false, true));
+            return planReadmission(scenario, context, Readmission.ofSite(context));
         }
-        ReturningServers coming = ReturningServers.replaced(facts);
-        return unless(
-                new PlanPreconditions(coming.neverGone(facts) ? STILL : RESTORE, facts, List.of(), coming, null).all(),
-                () -> new RestorePlanner(facts, scenario, coming));
+        ReturningServers returningServers = ReturningServers.underNewNames(context);
+        Purpose purpose = returningServers.isSiteIntact(context) ? Purpose.NO_STREAM_MOVES : Purpose.RESTORE;
+        return planUnlessRefused(
+                PlanPreconditions.refusalsForRejoin(purpose, context, returningServers),
+                () -> new RestorePlanner(context, scenario, returningServers));
     }
 
     @Override
     public PlanResult bringBack(Scenario.Return scenario) {
-        PlanningContext facts = facts(scenario.site());
-        ReturningServers coming = ReturningServers.originals(facts);
-        return unless(
-                new PlanPreconditions(RETURN, facts, List.of(), coming, null).all(),
-                () -> new ReturnPlanner(facts, scenario, coming));
+        PlanningContext context = contextForSite(scenario.site());
+        ReturningServers returningServers = ReturningServers.underOwnNames(context);
+        return planUnlessRefused(
+                PlanPreconditions.refusalsForRejoin(Purpose.RETURN, context, returningServers),
+                () -> new ReturnPlanner(context, scenario, returningServers));
     }
 
     @Override
     public PlanResult readmit(Scenario.Readmit scenario) {
-        PlanningContext facts = facts(null);
-        return readmitted(scenario, facts, new Readmission(facts, scenario.servers(), scenario.keepStores(), false));
+        PlanningContext context = contextForCluster();
+        return planReadmission(scenario, context, Readmission.ofServers(context, scenario));
     }
 
-    private static PlanResult readmitted(Scenario scenario, PlanningContext facts, Readmission back) {
-        return unless(
-                new PlanPreconditions(READMIT, facts, List.of(), back.coming, back).all(),
-                () -> new ReadmitPlanner(facts, scenario, back));
+    private static PlanResult planReadmission(Scenario scenario, PlanningContext context, Readmission readmission) {
+        return planUnlessRefused(
+                PlanPreconditions.refusalsForReadmission(context, readmission),
+                () -> new ReadmitPlanner(context, scenario, readmission));
     }
 
     @Override
     public PlanResult replace(Scenario.Replace scenario) {
-        return possible(REPLACE, facts(null), f -> new ReplacePlanner(f, scenario));
+        PlanningContext context = contextForCluster();
+        return planIfAllowed(Purpose.REPLACE, context, () -> new ReplacePlanner(context, scenario));
     }
 
+    /**
+     * Plans a purge. If that is refused and a stream has lost its quorum with the stale peers, the result is the plan
+     * that recovers from their loss, provided that there is one.
+     */
     @Override
     public PlanResult purge(Scenario.Purge scenario) {
-        PlanningContext facts = facts(null);
-        var traces = new StalePeers(facts);
-        PlanResult purged = possible(PURGE, facts, f -> new PurgePlanner(f, scenario, traces));
-        List<String> dead = traces.neededByStreams();
-        if (!(purged instanceof PlanResult.Refused) || dead.isEmpty()) {
-            return purged;
+        PlanningContext context = contextForCluster();
+        var stalePeers = new StalePeers(context);
+        PlanResult purge = planIfAllowed(Purpose.PURGE, context, () -> new PurgePlanner(context, scenario, stalePeers));
+        List<String> deadMembers = stalePeers.findDeadMembersBlockingQuorum();
+        if (!(purge instanceof PlanResult.Refused) || deadMembers.isEmpty()) {
+            return purge;
         }
-        SiteName together = FailureScope.named(dead);
-        PlanResult recovered = plan(input.about(together), new Scenario.Recover(together));
-        return recovered instanceof PlanResult.Planned ? recovered : purged;
+        SiteName lostServers = FailureScope.named(deadMembers);
+        PlanResult recovery = plan(input.about(lostServers), new Scenario.Recover(lostServers));
+        return recovery instanceof PlanResult.Planned ? recovery : purge;
     }
 
     @Override
     public PlanResult fallback(Scenario.Fallback scenario) {
-        PlanningContext facts = facts(null);
-        return unless(
-                new PlanPreconditions(
-                                scenario.undo() ? HOME : FALLBACK,
-                                facts,
-                                scenario.streams(),
-                                ReturningServers.NONE,
-                                null)
-                        .all(),
-                () -> scenario.undo()
-                        ? new HomePlanner(facts, scenario, facts.streams(scenario.streams()), false)
-                        : new FallbackPlanner(facts, scenario));
+        PlanningContext context = contextForCluster();
+        if (scenario.undo()) {
+            return planUnlessRefused(
+                    PlanPreconditions.refusalsForStreams(Purpose.HOME, context, scenario.streams()),
+                    () -> HomePlanner.undoingFallback(context, scenario));
+        }
+        return planUnlessRefused(
+                PlanPreconditions.refusalsForStreams(Purpose.FALLBACK, context, scenario.streams()),
+                () -> new FallbackPlanner(context, scenario));
     }
 
     @Override
     public PlanResult home(Scenario.Home scenario) {
-        return possible(HOME, facts(null), f -> new HomePlanner(f, scenario, f.streams(), true));
+        PlanningContext context = contextForCluster();
+        return planIfAllowed(Purpose.HOME, context, () -> HomePlanner.forAllStreams(context, scenario));
     }
 
     @Override
     public PlanResult refill(Scenario.Refill scenario) {
-        return possible(STILL, facts(null), f -> new RefillPlanner(f, scenario));
+        PlanningContext context = contextForCluster();
+        return planIfAllowed(Purpose.NO_STREAM_MOVES, context, () -> new RefillPlanner(context, scenario));
     }
 
     @Override
     public PlanResult upgrade(Scenario.Upgrade scenario) {
-        return possible(UPGRADE, facts(null), f -> new UpgradePlanner(f, scenario));
+        PlanningContext context = contextForCluster();
+        return planIfAllowed(Purpose.UPGRADE, context, () -> new UpgradePlanner(context, scenario));
     }
 
     @Override
     public PlanResult converge(Scenario.Converge scenario) {
-        return possible(
-                scenario.restart().isEmpty() ? CONVERGE : RESTART, running(), f -> new ConvergePlanner(f, scenario));
+        PlanningContext context = contextWithRunningNames();
+        Purpose purpose = scenario.restart().isEmpty() ? Purpose.CONVERGE : Purpose.CONVERGE_WITH_RESTARTS;
+        return planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario));
     }
 
     @Override
     public PlanResult evacuate(Scenario.Evacuate scenario) {
-        return possible(EVACUATE, running(), f -> new EvacuatePlanner(f, scenario));
+        PlanningContext context = contextWithRunningNames();
+        return planIfAllowed(Purpose.EVACUATE, context, () -> new EvacuatePlanner(context, scenario));
     }
 
-    private PlanningContext facts(@Nullable SiteName site) {
+    private PlanningContext contextForSite(SiteName site) {
         return new PlanningContext(input, site);
     }
 
-    /** The facts with replacements in place of the servers that they replaced. */
-    private PlanningContext running() {
+    private PlanningContext contextForCluster() {
+        return new PlanningContext(input, null);
+    }
+
+    /** Returns a context in which running replacements count as the declared servers that they replaced. */
+    private PlanningContext contextWithRunningNames() {
         return new PlanningContext(input.asItRuns(), null);
     }
 
-    private static PlanResult possible(
-            PlanPreconditions.Purpose purpose,
-            PlanningContext facts,
-            Function<PlanningContext, AbstractScenarioPlanner> way) {
-        return unless(PlanPreconditions.refusals(purpose, facts), () -> way.apply(facts));
+    private static PlanResult planIfAllowed(
+            Purpose purpose, PlanningContext context, Supplier<AbstractScenarioPlanner> planner) {
+        return planUnlessRefused(PlanPreconditions.refusals(purpose, context), planner);
     }
 
-    private static PlanResult unless(List<Refusal> refusals, Supplier<AbstractScenarioPlanner> way) {
-        return refusals.isEmpty() ? way.get().plan() : new PlanResult.Refused(refusals);
+    /** The planner is created only if there are no refusals, because its constructor may rely on the preconditions. */
+    private static PlanResult planUnlessRefused(List<Refusal> refusals, Supplier<AbstractScenarioPlanner> planner) {
+        return refusals.isEmpty() ? planner.get().plan() : new PlanResult.Refused(refusals);
     }
 }

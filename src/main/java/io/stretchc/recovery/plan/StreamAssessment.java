@@ -1,36 +1,38 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.Member;
-import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Copy;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.plan.LossEntry.Fate;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream as the loss has left it.
+ * What is left of an observed stream. A <i>peer</i> is a server in the stream's Raft group, reachable or not; a
+ * <i>holder</i> is a reachable peer that has a replica.
  *
- * @param replicas the number of replicas that it should have: that of its configuration; if no answering server has that, the declared number or that of its backup; else the number of its known members
- * @param groupSize the number of members that count for a decision
- * @param holders the members that answer and hold a copy, the fullest first
- * @param lastSequence the last sequence of the fullest copy
- * @param requiredBytes the bytes that it needs on each server with a replica: what it reserves by its {@code max_bytes}, or what it has
- * @param isDegraded whether a member does not answer or holds no copy, or there are fewer members than there should be
+ * @param replicas the number of replicas that it should have: the configured number; if no reachable server has the
+ *     configuration, the declared number or that of its backup; otherwise the number of its known peers
+ * @param groupSize the number of peers from which its quorum is computed
+ * @param holders the reachable peers that have a replica, the one with the highest sequence first
+ * @param messages the number of messages of the first holder
+ * @param lastSequence the last sequence of the first holder
+ * @param requiredBytes the file storage that each replica needs: its {@code max_bytes}, or its size if that is more
+ * @param isDegraded whether a peer is unreachable or has no replica, or there are fewer peers than replicas
  */
 public record StreamAssessment(
         StreamId id,
-        StreamState stream,
+        StreamState state,
         int replicas,
         int groupSize,
         List<ServerName> holders,
@@ -38,151 +40,176 @@ public record StreamAssessment(
         long lastSequence,
         long requiredBytes,
         boolean isDegraded) {
-    private static final Comparator<Copy> FULLEST =
+    private static final Comparator<Copy> HIGHEST_SEQUENCE_FIRST =
             Comparator.comparing(Copy::lastSequence).reversed().thenComparing(Copy::server);
 
-    /** Hashes only the stream's name, since instances are keys, and hashing a whole stream takes long. */
-    @Override
-    public int hashCode() {
-        return stream.name().hashCode();
-    }
-
-    /** The tags of its placement. */
-    public List<String> tags() {
-        return stream.config().placementTags();
-    }
-
-    @Nullable
-    public ServerName leader() {
-        return stream.now().leader();
-    }
-
-    static StreamAssessment of(StreamState stream, PlanningContext facts) {
-        List<Member> members = stream.members();
-        var copies = new ArrayList<>(stream.now().copies());
-        copies.removeIf(c -> !facts.isReachable(c.server()) || !stream.on(c.server()));
-        copies.sort(FULLEST);
-        List<ServerName> holders = copies.stream().map(Copy::server).toList();
-        int replicas = stream.config().replicas() > 0 ? stream.config().replicas() : declared(stream, facts);
-        boolean whole = !members.isEmpty() && members.size() >= replicas && copies.size() == members.size();
+    static StreamAssessment of(StreamState state, PlanningContext context) {
+        List<Member> peers = state.members();
+        List<Copy> held = state.now().copies().stream()
+                .filter(replica -> context.isReachable(replica.server()) && state.on(replica.server()))
+                .sorted(HIGHEST_SEQUENCE_FIRST)
+                .toList();
+        StreamConfig config = state.config();
+        int replicas = config.replicas() > 0 ? config.replicas() : inferReplicas(state, context);
+        boolean fullyReplicated = !peers.isEmpty() && peers.size() >= replicas && held.size() == peers.size();
+        long messages = held.isEmpty() ? 0 : held.get(0).messages();
+        long lastSequence = held.isEmpty() ? 0 : held.get(0).lastSequence();
+        long requiredBytes =
+                config.isFileStorage() ? Math.max(state.bytes(), config.parsed().maxBytes()) : 0;
         return new StreamAssessment(
-                StreamId.of(stream),
-                stream,
+                StreamId.of(state),
+                state,
                 replicas,
-                Math.max(members.size(), replicas),
-                holders,
-                copies.isEmpty() ? 0 : copies.get(0).messages(),
-                copies.isEmpty() ? 0 : copies.get(0).lastSequence(),
-                stream.config().storage().equals("file")
-                        ? Math.max(stream.bytes(), stream.config().limit("max_bytes"))
-                        : 0,
-                !whole);
+                Math.max(peers.size(), replicas),
+                held.stream().map(Copy::server).toList(),
+                messages,
+                lastSequence,
+                requiredBytes,
+                !fullyReplicated);
     }
 
-    /**
-     * Returns whether a move has begun to a placement that too few survivors have. The members need not show it yet, but such
-     * a stream gets members of the lost site as soon as there is a meta leader (2.15.1).
-     */
-    public boolean isMovingToUnfillablePlacement(PlanningContext facts) {
-        List<String> tags = stream.config().placementTags();
-        return stream.members().stream().anyMatch(m -> m.name() != null && !suits(facts, m.name(), tags))
-                && facts.survivors.stream().filter(s -> suits(facts, s, tags)).count() < replicas;
+    private static int inferReplicas(StreamState state, PlanningContext context) {
+        Optional<Backup> backup = Optional.ofNullable(context.input().backups().get(StreamId.of(state)));
+        return context.declaredStreams()
+                .of(state)
+                .map(StreamSpec::replicas)
+                .or(() -> backup.map(Backup::replicas))
+                .orElse(state.members().size());
     }
 
-    /** Returns whether a durable consumer has no leader although enough of its members answer, or fewer members than replicas. */
-    public boolean hasStuckConsumer(PlanningContext facts) {
-        return stream.consumers().stream()
-                .anyMatch(c -> c.leaderless(m -> m.name() != null && facts.isReachable(m.name())) || c.lacks(replicas));
+    public String account() {
+        return state.account();
     }
 
-    /** The fullest copy, if nobody leads the stream and its members lack messages that this copy of a former member has. */
-    public Optional<Copy> orphanedReplica() {
-        return stream.now().leader() != null || stream.most(Copy::lastSequence) <= lastSequence
-                ? Optional.empty()
-                : stream.now().copies().stream()
-                        .filter(c -> c.lastSequence() > lastSequence && !stream.on(c.server()))
-                        .min(FULLEST);
+    public String name() {
+        return state.name();
     }
 
-    /** Returns whether a server has the tags; of one that does not answer this is unknown, and counts as yes. */
-    private static boolean suits(PlanningContext facts, ServerName server, List<String> tags) {
-        ServerState state = facts.reachableServers.get(server);
-        return state == null || Tag.matches(state.tags(), tags);
-    }
-
-    /** The members whose names are known, in order. */
-    public List<ServerName> peers() {
-        var names = new ArrayList<ServerName>();
-        for (Member member : stream.members()) {
-            if (member.name() != null) {
-                names.add(member.name());
-            }
-        }
-        Collections.sort(names);
-        return names;
-    }
-
-    /** The bytes of its fullest copy. */
-    public long bytes() {
-        return stream.bytes();
-    }
-
-    /** Returns whether a member answers that has no copy, such as a server that came back with an empty store. */
-    public boolean hasEmptyPeer(PlanningContext facts) {
-        return stream.members().stream().anyMatch(m -> m.on(facts.reachableServers.keySet()) && !m.on(holders));
-    }
-
-    /** Returns whether it has more members than replicas: a move that was begun before the loss has not ended. */
-    public boolean isMoving() {
-        return stream.members().size() > replicas;
-    }
-
-    /** Returns whether a member is missing or not current. */
-    public boolean isBehind() {
-        return isDegraded || stream.members().stream().anyMatch(m -> !m.keepsUp());
-    }
-
-    /** The stream as a part of a sentence. */
+    /** Names the stream in a sentence, such as "stream `ORDERS` of `PAYMENTS`". */
     public String label() {
         return "stream " + Messages.of(name()) + " of " + Messages.of(account());
     }
 
-    public String account() {
-        return stream.account();
+    /** Returns the placement tags of the observed configuration. */
+    public List<String> tags() {
+        return state.config().placementTags();
     }
 
-    public String name() {
-        return stream.name();
+    public @Nullable ServerName leader() {
+        return state.now().leader();
     }
 
-    private static int declared(StreamState stream, PlanningContext facts) {
-        return facts.declaredStreams
-                .of(stream)
-                .map(StreamSpec::replicas)
-                .or(() -> Optional.ofNullable(facts.input.backups().get(StreamId.of(stream)))
-                        .map(Backup::replicas))
-                .orElse(stream.members().size());
+    /** Returns the size of the largest replica. */
+    public long bytes() {
+        return state.bytes();
     }
 
-    public Fate impact() {
-        return Fate.of(holders.size(), groupSize);
+    /** Returns the peers whose names are known, sorted. */
+    public List<ServerName> peers() {
+        return state.members().stream()
+                .flatMap(peer -> Stream.ofNullable(peer.name()))
+                .sorted()
+                .toList();
     }
 
-    /** Returns whether some copies are left, but too few to elect a leader. */
-    public boolean minority() {
-        return impact() == Fate.ONE_COPY_ALIVE || impact() == Fate.MINORITY_ALIVE;
+    /** Returns whether the group has a peer of which only the id is known. */
+    public boolean hasUnnamedPeer() {
+        return state.members().stream().anyMatch(peer -> peer.name() == null);
     }
 
-    /** Returns whether no copy is left. */
+    public LossEntry.Fate impact() {
+        return LossEntry.Fate.of(holders.size(), groupSize);
+    }
+
+    /** Returns whether some replicas are left, but too few to elect a leader. False if {@link #hasNoSurvivor}. */
+    public boolean hasLostQuorum() {
+        return impact() == LossEntry.Fate.ONE_COPY_ALIVE || impact() == LossEntry.Fate.MINORITY_ALIVE;
+    }
+
+    /** Returns whether no reachable server has a replica. */
     public boolean hasNoSurvivor() {
         return impact().gone();
     }
 
-    public StreamState state() {
-        return stream;
+    /** Returns whether a majority of the group has a replica and is reachable. */
+    public boolean hasQuorum() {
+        return !hasNoSurvivor() && !hasLostQuorum();
     }
 
-    public boolean hasLostQuorum() {
-        return minority();
+    /** Returns whether the stream has more peers than replicas, which means that a move has not finished. */
+    public boolean isMoving() {
+        return state.members().size() > replicas;
+    }
+
+    /** Returns whether a replica is missing or not current. */
+    public boolean isBehind() {
+        return isDegraded || state.members().stream().anyMatch(peer -> !peer.keepsUp());
+    }
+
+    /** Returns whether a reachable peer has no replica, such as a server that came back with an empty store. */
+    public boolean hasEmptyPeer(PlanningContext context) {
+        return state.members().stream()
+                .anyMatch(peer -> peer.on(context.reachableServers().keySet()) && !peer.on(holders));
+    }
+
+    /**
+     * Returns whether a move has begun to a placement that too few survivors match. The peers need not show it yet, but
+     * such a stream gets peers in the lost site as soon as there is a meta leader (2.15.1).
+     */
+    public boolean isMovingToUnfillablePlacement(PlanningContext context) {
+        boolean hasPeerOutsidePlacement = peers().stream().anyMatch(peer -> !mayMatchPlacement(peer, context));
+        return hasPeerOutsidePlacement
+                && context.survivors().stream()
+                                .filter(server -> mayMatchPlacement(server, context))
+                                .count()
+                        < replicas;
+    }
+
+    /** The tags of an unreachable server are unknown, so it may match. */
+    private boolean mayMatchPlacement(ServerName server, PlanningContext context) {
+        return !context.isReachable(server) || Tag.matches(context.tagsOf(server), tags());
+    }
+
+    /** Returns whether a durable consumer lacks replicas, or has no leader although enough of its peers are reachable. */
+    public boolean hasStuckConsumer(PlanningContext context) {
+        Predicate<Member> isReachable = peer -> peer.name() != null && context.isReachable(peer.name());
+        return state.consumers().stream()
+                .anyMatch(consumer -> consumer.leaderless(isReachable) || consumer.lacks(replicas));
+    }
+
+    /** Returns the replica of a former peer if the stream has no leader and that replica has messages that all peers lack. */
+    public Optional<Copy> orphanedReplica() {
+        if (leader() != null) {
+            return Optional.empty();
+        }
+        return state.now().copies().stream()
+                .filter(replica -> replica.lastSequence() > lastSequence && !state.on(replica.server()))
+                .min(HIGHEST_SEQUENCE_FIRST);
+    }
+
+    /** Returns whether a follower has messages that the leader lacks, as after the election of an empty peer. */
+    public boolean isLeaderBehind() {
+        return state.ahead().isPresent();
+    }
+
+    /** Returns the server that has more messages than the leader. Call it only if {@link #isLeaderBehind}. */
+    public ServerName serverAheadOfLeader() {
+        return state.ahead().orElseThrow().server();
+    }
+
+    /** Hashes only the id, because assessments are map keys and the state with all its consumers is large. */
+    @Override
+    public int hashCode() {
+        return id.hashCode();
+    }
+
+    // REMOVE: use state()
+    public StreamState stream() {
+        return state;
+    }
+
+    // REMOVE: use hasLostQuorum()
+    public boolean minority() {
+        return hasLostQuorum();
     }
 }

@@ -22,7 +22,7 @@ class UnknownSettingsTest {
         world.server("a3").version = "2.15.3";
         var facts = new PlanningContext(new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:0", null), null);
 
-        assertThat(PlanPreconditions.refusals(PlanPreconditions.Purpose.RESTART, facts))
+        assertThat(PlanPreconditions.refusals(PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS, facts))
                 .singleElement()
                 .satisfies(r -> assertThat(r.sentence()).contains("`a3` would not start", "`max_connect_line`"));
     }

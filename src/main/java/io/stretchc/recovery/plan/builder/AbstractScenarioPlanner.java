@@ -4,30 +4,23 @@ import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.ServerSpec;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.PlanPreconditions;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
 import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
+import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
-import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
-import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ServerCondition.Answering;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -35,316 +28,301 @@ import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a cluster from what it is to what a scenario wants, in the order that is the same for all of them: servers come,
- * streams change, servers leave, leaders go home, and the result is checked. Each scenario adds what only it needs.
+ * The base class of all scenario planners. An instance creates one plan, and only after the plan's preconditions have
+ * passed. The contract for subclasses:
+ *
+ * <ol>
+ *   <li>The constructor states the <i>final hosts</i>: the servers that can hold streams when the plan is done, with
+ *       their tags at that time. {@link #placements} searches among them.
+ *   <li>{@link #decide} chooses what happens to each server and stream, and reports every obstacle to {@link
+ *       #findings} as a refusal. It adds no steps.
+ *   <li>{@link #buildSteps} runs only if there is no refusal. It adds the steps in execution order through {@link
+ *       #steps} and {@link #moves}. It returns the result of one of the {@code finish} methods, or {@link
+ *       PlanResult.NothingToDo} before it has added a step. Refusals reported at this point are ignored.
+ * </ol>
+ *
+ * <p>Both methods may report warnings and losses. Unless a scenario has a reason to differ, the steps come in this
+ * order: preflight check, servers join, streams move, servers leave, leaders move, verification. Thus a stream's new
+ * servers exist before it moves, no server leaves while a stream needs it, and nothing displaces a leader again.
  */
 public abstract class AbstractScenarioPlanner {
-    public final PlanningContext facts;
-    public final Scenario scenario;
-    public final ReturningServers coming;
-    /** The servers that can hold streams in the end, with their tags then. */
-    public final SortedMap<ServerName, List<String>> natives;
-
-    public final PlacementSearch homes;
-    public final PlanBuilder steps;
-    public final StreamMoves change;
-    public final List<Refusal> refusals = new ArrayList<>();
-    public final List<String> warnings = new ArrayList<>();
-    public final List<LossEntry> losses = new ArrayList<>();
-
-    /**
-     * A way of the cluster.
-     *
-     * @param natives the servers that can hold streams in the end; they may be added later
-     */
-    public AbstractScenarioPlanner(
-            PlanningContext facts,
-            Scenario scenario,
-            ReturningServers coming,
-            SortedMap<ServerName, List<String>> natives) {
-        this.facts = facts;
-        this.scenario = scenario;
-        this.coming = coming;
-        this.natives = natives;
-        homes = new PlacementSearch(facts, natives);
-        steps = new PlanBuilder(facts);
-        change = new StreamMoves(facts, steps, homes);
+    /** The leaders that are moved to their preferred sites at the end of a plan. */
+    protected enum LeaderScope {
+        /** The leaders of all healthy streams, and the meta leader. */
+        ALL,
+        /** Only the leaders of the streams that the plan changes or waits for. */
+        INVOLVED_STREAMS
     }
 
-    /** The plan, or the reasons why there is none. */
+    private static final int MAX_SUMMARIZED_SENTENCES = 5;
+
+    protected final PlanningContext context;
+    protected final PlacementSearch placements;
+    protected final PlanFindings findings = new PlanFindings();
+    protected final PlanBuilder steps;
+    protected final StreamMoves moves;
+
+    private final Scenario scenario;
+
+    protected AbstractScenarioPlanner(
+            PlanningContext context, Scenario scenario, SortedMap<ServerName, List<String>> finalHostTags) {
+        this.context = context;
+        this.scenario = scenario;
+        placements = new PlacementSearch(context, finalHostTags);
+        steps = new PlanBuilder(context);
+        moves = new StreamMoves(context, steps, placements);
+    }
+
+    /** Runs the planner. Call it once. */
     public final PlanResult plan() {
         decide();
-        return refusals.isEmpty() ? way() : new PlanResult.Refused(refusals);
+        return findings.hasRefusals() ? new PlanResult.Refused(findings.refusals()) : buildSteps();
     }
 
-    /** Decides what becomes of servers and streams, and finds the reasons against it. */
-    public void decide() {}
+    /** Chooses what happens to servers and streams, and reports refusals. */
+    protected void decide() {}
 
-    /** Adds the steps. */
-    public abstract PlanResult way();
+    /** Adds the steps in execution order and returns the result. */
+    protected abstract PlanResult buildSteps();
 
-    /** Adds a reason why there is no plan; see {@link Refusal#of}. */
-    @FormatMethod
-    public void refuse(Reason reason, @FormatString String text, @Nullable Object... values) {
-        refusals.add(Refusal.of(reason, text, values));
+    /** Returns the servers that this scenario expects to be unreachable, so that the plan does not warn about them. */
+    protected List<ServerName> serversExpectedToBeDown() {
+        return List.of();
     }
 
-    /** The same if it was found. */
-    @FormatMethod
-    public void refuse(boolean found, Reason reason, @FormatString String text, @Nullable Object... values) {
-        PlanPreconditions.refuse(found, reason, text, values).forEach(refusals::add);
+    /** Returns the servers that can hold streams when the plan is done, sorted by name. */
+    protected final Set<ServerName> finalHosts() {
+        return placements.hosts();
     }
 
-    /** Adds a warning, with values as in {@link Messages#text}. */
-    @FormatMethod
-    public void warn(@FormatString String text, @Nullable Object... values) {
-        warnings.add(Messages.text(text, values));
-    }
+    // Sequences of steps that several scenarios share
 
-    /** The same if this is so. */
-    @FormatMethod
-    public void warn(boolean so, @FormatString String text, @Nullable Object... values) {
-        if (so) {
-            warn(text, values);
+    /** Starts empty servers one at a time. Each new member raises the quorum, so it must be current before the next. */
+    protected final void joinServers(List<ServerModel> servers, String reason) {
+        if (servers.isEmpty()) {
+            return;
         }
-    }
-
-    /** Declared streams that the snapshot does not show. */
-    public List<String> unseen(boolean bridged) {
-        List<StreamSpec> unseen = facts.missingStreams();
-        unseen.forEach(s -> losses.add(LossReport.unseen(s, bridged)));
-        return unseen.stream().map(s -> s.name().text()).toList();
-    }
-
-    /** Starts empty servers, one after another: each that joins raises the quorum, so it must be current before the next. */
-    public void join(List<ServerModel> servers, String reason) {
-        String end = ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(facts.version)
+        String banDuration = ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(context.version())
                 ? "for five minutes after the removal. The plan then waits until they have passed."
                 : "until its members were restarted. Restart them first, one at a time.";
-        warn(
-                !servers.isEmpty(),
+        findings.warn(
                 "If %s [was|were] removed shortly before, the meta group refuses [its name|their names] %s",
-                ServerModel.names(servers),
-                end);
-        var there = new ArrayList<>(facts.reachableMembers());
+                ServerModel.names(servers), banDuration);
+        var members = new ArrayList<>(context.reachableMembers());
         for (ServerModel server : servers) {
-            steps.start(
-                            server,
-                            true,
-                            List.of(new Answering(List.copyOf(there)), new MetaCurrent(List.copyOf(there))),
-                            true,
-                            Risk.SAFE)
-                    .because(reason);
-            there.add(server.name());
+            steps.servers()
+                    .start(server, Store.EMPTY, Readiness.CURRENT_MEMBER)
+                    .requires(new Answering(List.copyOf(members)), new MetaCurrent(List.copyOf(members)))
+                    .addWithReason(reason);
+            members.add(server.name());
         }
     }
 
-    /** Restarts servers. Streams of two replicas need both to accept writes, so they have a third meanwhile. */
-    public void restart(Runnable restarts) {
-        List<StreamAssessment> two = facts.streams(f -> f.replicas() == 2).toList();
-        two.forEach(f -> change.scale(
-                f, 3, "It needs both of its replicas to accept writes. While servers restart, it has a third."));
-        restarts.run();
-        two.stream()
-                .filter(f -> homes.replicas(f) != 3)
-                .forEach(f -> change.scale(f, 2, "It has the number of replicas that it had."));
-    }
-
-    /** Waits until each of these streams is whole. */
-    public void await(Stream<StreamAssessment> streams, String reason) {
-        streams.forEach(f -> steps.awaitStream(f).because(reason));
-    }
-
-    /** Takes out the reserves that were there for the servers that are back. */
-    public void farewell() {
-        leave(Lists.with(coming.vacant(facts), coming.leaving()));
-    }
-
-    /** What follows the removal of a server. */
-    public void removed(ServerName server) {}
-
-    /** Takes servers out of the cluster, one at a time. Those that run are stopped. */
-    public void leave(Collection<ServerName> leaving) {
-        List<ServerName> stay = List.copyOf(natives.keySet());
-        if (leaving.stream().anyMatch(s -> facts.runs(s) && facts.isMetaMember(s))) {
-            steps.moveMetaLeader(facts.preferredLeaders(stay), "lead-meta-away")
-                    .because("A server that leaves must not lead.");
+    /** Adds restarts, during which streams with two replicas have a third, because they need both to accept writes. */
+    protected final void withThirdReplicas(Runnable addRestarts) {
+        List<StreamAssessment> twoReplicaStreams =
+                context.streams(stream -> stream.replicas() == 2).toList();
+        for (StreamAssessment stream : twoReplicaStreams) {
+            moves.scale(
+                    stream,
+                    3,
+                    "It needs both of its replicas to accept writes. While servers restart, it has a third.");
         }
-        for (ServerName server : leaving) {
-            boolean runs = facts.runs(server);
-            Role role = facts.roleOf(server);
-            boolean arbiter = facts.temporaryVoters().contains(server);
-            if (facts.isMetaMember(server)) {
-                steps.remove(
-                                server,
-                                runs,
-                                List.of(new MetaLeaderAmong(stay), new Answering(stay), new MetaCurrent(stay)))
-                        .because(switch (arbiter ? Role.ARBITER : role) {
-                                    case STAND_IN ->
-                                        "For the group it was the lost server, which is back under another name.";
-                                    case ARBITER -> "It was needed while servers were away.";
-                                    default ->
-                                        runs
-                                                ? "The topology does not have it, and no stream needs it."
-                                                : "It does not answer, and counts for the quorum until it is removed.";
-                                }
-                                + " Members are removed one at a time, and each removal is confirmed in the leader's list."
-                                + (runs ? " Because it runs, its removal switches its JetStream off." : ""));
-            }
-            removed(server);
-            if (runs) {
-                steps.stop(server, role).because("It is no longer a member, only a server with routes.");
+        addRestarts.run();
+        for (StreamAssessment stream : twoReplicaStreams) {
+            if (placements.homeReplicas(stream) != 3) {
+                moves.scale(stream, 2, "It has the number of replicas that it had.");
             }
         }
     }
 
-    /** Moves the leader of a stream that the plan created home: the meta leader lets any of its members lead. */
-    public void leaderHome(StreamSpec created, List<String> tags) {
-        List<ServerName> members = homes.candidates(tags);
-        leaderHome(StreamId.of(created), homes.atHome(homes.placement(created), members), members, created.replicas());
+    /** Waits until each of these streams is fully replicated. */
+    protected final void awaitStreams(Stream<StreamAssessment> streams, String reason) {
+        streams.forEach(stream -> steps.streams().awaitReplication(stream).addWithReason(reason));
     }
 
-    /** Moves the leader of a stream home, if its placement prefers a site, and if it may be elsewhere in the end. */
-    public void leaderHome(StreamAssessment fate) {
-        boolean elsewhere = steps.changes(fate)
-                || fate.peers().size() < fate.replicas()
-                || !natives.keySet().containsAll(fate.peers());
-        List<ServerName> members = elsewhere ? homes.candidates(steps.placement(fate)) : fate.peers();
-        List<ServerName> home = homes.atHome(fate.stream(), members);
-        ServerName leads = fate.leader();
-        if (leads == null || !home.contains(leads) || steps.disturbs(fate)) {
-            leaderHome(fate.id(), home, members, steps.replicas(fate));
-        }
-    }
-
-    private void leaderHome(StreamId stream, List<ServerName> home, Collection<ServerName> members, int replicas) {
-        boolean oneAtHome = Math.min(replicas, members.size()) > members.size() - home.size();
-        if (!home.isEmpty() && oneAtHome && home.size() < members.size()) {
-            steps.moveStreamLeader(stream, home).because("Its placement prefers this site. Leaders move last.");
-        }
+    protected final void removeServers(Collection<ServerName> servers) {
+        removeServers(servers, server -> {});
     }
 
     /**
-     * The last part of every way: leaders go home, that of the meta group after all others, and the invariants are checked.
+     * Removes servers from the meta group one at a time, and stops those that run. The meta leader first moves to a
+     * server that stays.
      *
-     * @param all whether all leaders go home; otherwise only those of streams that the plan is about
-     * @param why the reason why there is nothing to do, if that is so
+     * @param afterRemoval adds steps between the removal of a server and its stop
      */
-    public PlanResult end(boolean all, String strategy, String why) {
-        await(
-                facts.streams(f -> all && !steps.about(f) && f.hasStuckConsumer(facts)),
-                "A consumer of it has no leader although enough of its members answer, or lacks replicas.");
-        facts.streams(f -> !f.hasNoSurvivor() && (steps.about(f) || (all && !f.isDegraded())))
-                .forEach(this::leaderHome);
-        List<ServerName> home = facts.preferredLeaders(natives.keySet());
-        // where connected clusters share the meta group, its leader has no home
-        if (all && home.size() < natives.size() && !facts.sharesMetaGroup()) {
-            steps.moveMetaLeader(home, "lead-meta").because("It is the last leader to move, to its preferred site.");
+    protected final void removeServers(Collection<ServerName> servers, Consumer<ServerName> afterRemoval) {
+        List<ServerName> staying = List.copyOf(finalHosts());
+        if (servers.stream().anyMatch(server -> context.isRunning(server) && context.isMetaMember(server))) {
+            steps.cluster()
+                    .moveMetaLeader(context.preferredLeaders(staying), "lead-meta-away")
+                    .addWithReason("A server that leaves must not lead.");
         }
-        steps.verify(null).because("The invariants must hold in a whole cluster.");
-        return planned(strategy, why);
+        List<Condition> othersAreHealthy =
+                List.of(new MetaLeaderAmong(staying), new Answering(staying), new MetaCurrent(staying));
+        for (ServerName server : servers) {
+            boolean running = context.isRunning(server);
+            if (context.isMetaMember(server)) {
+                String reason = explainRemoval(server)
+                        + " Members are removed one at a time, and each removal is confirmed in the leader's list.";
+                if (running) {
+                    steps.cluster()
+                            .removeRunningMember(server, othersAreHealthy)
+                            .addWithReason(reason + " Because it runs, its removal switches its JetStream off.");
+                } else {
+                    steps.cluster().removeDeadMember(server, othersAreHealthy).addWithReason(reason);
+                }
+            }
+            afterRemoval.accept(server);
+            if (running) {
+                steps.servers()
+                        .stopPermanently(server, context.roleOf(server))
+                        .addWithReason("It is no longer a member, only a server with routes.");
+            }
+        }
     }
 
-    /** The plan of the steps so far, or that there is nothing to do. */
-    public PlanResult planned(String strategy, String why) {
-        if (steps.all().stream().noneMatch(this::needed)) {
-            return new PlanResult.NothingToDo(why);
+    private String explainRemoval(ServerName server) {
+        Role role = context.roleOf(server);
+        if (role == Role.ARBITER || context.temporaryVoters().contains(server)) {
+            return "It was needed while servers were away.";
         }
-        Stream<ServerName> started =
-                steps.all().stream().flatMap(s -> Stream.ofNullable(s.action().starts()));
-        commonWarnings(Lists.with(Lists.with(coming.names(), coming.former()), started.toList()));
-        return planned(new Strategy(null, strategy));
+        if (role == Role.STAND_IN) {
+            return "For the group it was the lost server, which is back under another name.";
+        }
+        return context.isRunning(server)
+                ? "The topology does not have it, and no stream needs it."
+                : "It does not answer, and counts for the quorum until it is removed.";
     }
 
-    /** The plan of the steps so far. */
-    public PlanResult planned(Strategy strategy) {
-        return new PlanResult.Planned(new PlanAssembler(facts, steps).plan(scenario, strategy, losses, warnings));
+    /** Moves the leader of a stream that the plan creates to its preferred site. Any peer may lead a new stream. */
+    protected final void moveLeaderToPreferredSite(StreamSpec created) {
+        List<ServerName> possiblePeers =
+                placements.candidates(context.topology().tags(created));
+        moveLeaderIfPossible(
+                StreamId.of(created),
+                placements.inPreferredSite(created, possiblePeers),
+                possiblePeers,
+                created.replicas());
+    }
+
+    /** Moves the leader of a stream to its preferred site, if it has one and the leader may be elsewhere by then. */
+    protected final void moveLeaderToPreferredSite(StreamAssessment stream) {
+        ProjectedState projected = steps.projected();
+        boolean peersChange = projected.hasNewPeers(stream)
+                || stream.peers().size() < stream.replicas()
+                || !finalHosts().containsAll(stream.peers());
+        List<ServerName> possiblePeers =
+                peersChange ? placements.candidates(projected.effectiveTags(stream)) : stream.peers();
+        List<ServerName> preferred = placements.inPreferredSite(stream.state(), possiblePeers);
+        ServerName leader = stream.leader();
+        if (leader == null || !preferred.contains(leader) || projected.mayHaveNewLeader(stream)) {
+            moveLeaderIfPossible(stream.id(), preferred, possiblePeers, projected.replicas(stream));
+        }
+    }
+
+    /** The step is needed only if a peer may be outside the preferred site, and safe only if one must be inside it. */
+    private void moveLeaderIfPossible(
+            StreamId stream, List<ServerName> preferred, List<ServerName> possiblePeers, int replicas) {
+        int outsidePreferredSite = possiblePeers.size() - preferred.size();
+        boolean hasPreferredPeerInAnyCase = Math.min(replicas, possiblePeers.size()) > outsidePreferredSite;
+        if (outsidePreferredSite > 0 && hasPreferredPeerInAnyCase) {
+            steps.streams()
+                    .moveLeader(stream, preferred)
+                    .addWithReason("Its placement prefers this site. Leaders move last.");
+        }
+    }
+
+    // Ending a plan. Each finish method calls the next one.
+
+    /** Adds the usual last steps (stream leaders, the meta leader, verification) and calls {@link #finishIfNeeded}. */
+    protected final PlanResult finishWithLeadersAndVerification(
+            LeaderScope scope, String strategy, String nothingToDoReason) {
+        ProjectedState projected = steps.projected();
+        boolean allLeaders = scope == LeaderScope.ALL;
+        if (allLeaders) {
+            awaitStreams(
+                    context.streams(stream -> !projected.isInvolved(stream) && stream.hasStuckConsumer(context)),
+                    "A consumer of it has no leader although enough of its members answer, or lacks replicas.");
+        }
+        for (StreamAssessment stream : context.streams()) {
+            boolean inScope = projected.isInvolved(stream) || (allLeaders && !stream.isDegraded());
+            if (inScope && !stream.hasNoSurvivor()) {
+                moveLeaderToPreferredSite(stream);
+            }
+        }
+        List<ServerName> preferred = context.preferredLeaders(finalHosts());
+        // A meta group that is shared with connected clusters has no preferred site.
+        if (allLeaders && preferred.size() < finalHosts().size() && !context.sharesMetaGroup()) {
+            steps.cluster()
+                    .moveMetaLeader(preferred, "lead-meta")
+                    .addWithReason("It is the last leader to move, to its preferred site.");
+        }
+        steps.cluster().verify(null).addWithReason("The invariants must hold in a whole cluster.");
+        return finishIfNeeded(strategy, nothingToDoReason);
     }
 
     /**
-     * Adds the warnings that belong to any plan.
+     * Returns that there is nothing to do if the snapshot already satisfies all steps. Otherwise adds the common
+     * warnings and calls {@link #finish}.
      *
-     * @param known the servers whose silence is the reason for the plan, and those that it starts
+     * @param strategy the plan's approach, in sentences for the operator
      */
-    public void commonWarnings(Collection<ServerName> known) {
-        List<ServerName> silent = Lists.without(facts.hasSite() ? facts.unreachableOutsideSite() : List.of(), known);
-        List<ServerName> outside =
-                silent.stream().filter(n -> !facts.isMetaMember(n)).toList();
-        warnOf("""
-                Other servers do not answer either: %s. The plan does not remove them. Start them first if you can.""", Lists.without(silent, outside));
-        if (facts.snapshot.meta().members().isEmpty()) {
-            warnOf("""
-                    Without a meta leader, only the number of members is known. It suggests that %s never joined. Make sure of
-                    that before you approve this plan. If a server did join, start it first, or name it with `--lost` too if it is
-                    gone for good.""", outside);
-        } else {
-            warnOf("""
-                    The meta group does not count %s. Start new servers when this plan is done, with `stretchc plan
-                    converge`.""", outside);
+    protected final PlanResult finishIfNeeded(String strategy, String nothingToDoReason) {
+        List<Step> allSteps = steps.sequence().steps();
+        if (allSteps.stream().allMatch(this::isAlreadySatisfied)) {
+            return new PlanResult.NothingToDo(nothingToDoReason);
         }
-        warnOf("""
-                The servers run %s; the plan is for the oldest. Plans for mixed releases were not
-                tested.""", facts.census.mixedVersions() ? facts.census.versions() : List.of());
-        List<ServerName> foreign = Lists.without(
-                facts.hasSite() && facts.sharesMetaGroup() ? facts.declaredVotersInSite() : List.of(),
-                facts.topology.sites().stream()
-                        .flatMap(s -> s.servers().stream())
-                        .map(ServerSpec::currentName)
-                        .toList());
-        warnOf("""
-                The topology does not have %s. If [it belongs|they belong] to a connected cluster, plan with the topology of that
-                cluster: nobody here sees its streams, and what they would lose.""", foreign);
-        List<String> gaps = facts.snapshot.gaps().stream()
-                .filter(g -> Stream.concat(facts.allNamesInSite().stream(), known.stream())
-                        .noneMatch(n -> g.subject().equals("server " + n)))
-                .map(g -> Messages.sentence(g.subject() + ": " + g.reason()))
+        List<ServerName> started = allSteps.stream()
+                .flatMap(step -> Stream.ofNullable(step.action().starts()))
                 .toList();
-        if (!gaps.isEmpty()) {
-            boolean one = gaps.size() == 1;
-            warn("""
-                    The snapshot has %s, and the plan does not cover what was not seen. If you can mend that, do so, and make the
-                    plan again. %s: %s""", one ? "a gap" : gaps.size() + " gaps", one ? "It is" : "The first", gaps.get(0));
+        new CommonWarnings(context, findings).addAll(Lists.concat(serversExpectedToBeDown(), started));
+        return finish(new Strategy(null, strategy));
+    }
+
+    /** Assembles the plan from the steps so far. A planner that calls this directly also calls {@link #addCommonWarnings}. */
+    protected final PlanResult finish(Strategy strategy) {
+        return new PlanResult.Planned(new PlanAssembler(context, scenario, steps, findings).assemble(strategy));
+    }
+
+    /** Only waits, checks, starts and leader moves can be redundant. Any other step changes something. */
+    private boolean isAlreadySatisfied(Step step) {
+        Action action = step.action();
+        boolean mayBeRedundant = action.is(WAITS)
+                || action.is(MOVES_LEADER)
+                || action.is(COUNTS_SERVERS)
+                || action.starts() != null
+                || step.after().isEmpty();
+        return mayBeRedundant && step.after().stream().allMatch(condition -> condition.holds(context.snapshot()));
+    }
+
+    // Warnings
+
+    /** Adds the warnings that apply to any plan, such as those about gaps in the snapshot. */
+    protected final void addCommonWarnings() {
+        new CommonWarnings(context, findings).addAll(List.of());
+    }
+
+    /** Warns that the plan leaves these streams alone because no reachable server has a replica. */
+    protected final void warnAboutStreamsWithoutSurvivor(List<String> streamNames) {
+        if (!streamNames.isEmpty()) {
+            findings.warn("""
+                    No server has a copy of %s: this plan does not change them. Delete those that are still listed, and restore them
+                    from a backup.""", streamNames);
         }
-        warn(
-                facts.leader() == null && facts.membersKnown,
-                "Without a meta leader, no server lists streams without a copy on a survivor: those that the"
-                        + " topology does not declare are not in this plan.");
     }
 
-    /** Returns whether a step changes something, or waits for what does not hold yet. */
-    private boolean needed(Step step) {
-        Action a = step.action();
-        boolean repeats = a.is(WAITS)
-                || a.is(MOVES_LEADER)
-                || a.starts() != null
-                || step.after().isEmpty()
-                || a.is(COUNTS_SERVERS);
-        return !repeats || !step.after().stream().allMatch(c -> c.holds(facts.snapshot));
-    }
-
-    /** Warns about some names, if there are any. */
-    @FormatMethod
-    public void warnOf(@FormatString String text, Collection<?> names) {
-        warn(!names.isEmpty(), text, names);
-    }
-
-    /** Warns about streams without a copy on a server that answers. */
-    public void gone(List<String> streams) {
-        warnOf("""
-                No server has a copy of %s: this plan does not change them. Delete those that are still listed, and restore them
-                from a backup.""", streams);
-    }
-
-    /** A few of many sentences that say the same. */
-    public static String few(List<String> sentences) {
-        int most = 5;
-        return sentences.stream().limit(most).collect(Collectors.joining(" "))
-                + (sentences.size() > most ? " The same holds for " + (sentences.size() - most) + " more." : "");
+    /** Joins the first few of many similar sentences, and counts the rest. */
+    protected static String summarize(List<String> sentences) {
+        String shown = sentences.stream().limit(MAX_SUMMARIZED_SENTENCES).collect(Collectors.joining(" "));
+        int omitted = sentences.size() - MAX_SUMMARIZED_SENTENCES;
+        return omitted > 0 ? shown + " The same holds for " + omitted + " more." : shown;
     }
 }

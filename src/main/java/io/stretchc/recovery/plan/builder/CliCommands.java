@@ -3,7 +3,6 @@ package io.stretchc.recovery.plan.builder;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Messages;
-import io.stretchc.language.topology.ContextSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.context.Lists;
@@ -17,110 +16,120 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The words with which a person does a step: commands of the {@code nats} CLI, and the files of servers. A context that the topology does not name gets the name of its account; if it does not exist, the CLI says so instead of using another account.
- *
- * @param begun what commands about streams have before the name, by what it depends on: thousands of streams have the same
- */
-record CliCommands(ClusterModel cluster, ServerVersion version, Map<List<Object>, String> begun) {
+/** Formats the {@code nats} CLI commands and file names with which an operator performs steps manually. */
+final class CliCommands {
+    private final ClusterModel cluster;
+    private final ServerVersion version;
+    private final Map<String, String> contextByAccount = new HashMap<>();
+
     CliCommands(ClusterModel cluster, ServerVersion version) {
-        this(cluster, version, new HashMap<>());
+        this.cluster = cluster;
+        this.version = version;
+        for (var account : cluster.access().accounts()) {
+            account.users().stream()
+                    .flatMap(user -> Stream.ofNullable(user.context()))
+                    .findFirst()
+                    .ifPresent(context ->
+                            contextByAccount.putIfAbsent(account.name().text(), context.name()));
+        }
     }
 
-    String report() {
-        return system("server report jetstream --sort=name");
+    String jetStreamReport() {
+        return inSystemAccount("server report jetstream --sort=name");
     }
 
-    /** Names the peer by its name, or if that is unknown by its peer id, which servers accept from 2.12.6 on. */
-    String remap(StreamId stream, String who) {
+    /** Formats a command for the system account. The subcommand is used as it is; each argument is quoted. */
+    String inSystemAccount(String subcommand, String... arguments) {
+        return format(
+                "nats " + subcommand,
+                List.of(arguments),
+                cluster.access().system().orElse("SYS"));
+    }
+
+    String forStream(StreamId stream, String subcommand) {
+        return forStream(stream, subcommand, List.of());
+    }
+
+    String forStream(StreamId stream, String subcommand, List<String> options) {
+        return inAccount(stream.account(), subcommand, options, stream.name());
+    }
+
+    /** Formats a {@code nats stream} command. An operand that looks like an option is preceded by two dashes. */
+    String inAccount(String account, String subcommand, List<String> options, String operand) {
+        String separator = operand.startsWith("-") ? " -- " : " ";
+        return format("nats stream " + subcommand, options, account) + separator + ShellWord.of(operand);
+    }
+
+    /** Servers accept a peer id instead of a name from 2.12.6 on. */
+    String removeStreamPeer(StreamId stream, String peerNameOrId) {
         return "nats stream cluster peer-remove -f "
-                + ShellWord.line(context(stream.account()), "--", stream.name(), who);
+                + ShellWord.line(contextOption(stream.account()), "--", stream.name(), peerNameOrId);
     }
 
     /**
-     * Creates a stream from its whole configuration: the CLI has no option for some settings. {@code nats request} expands Go
-     * templates in the subject and the body unless it is told not to.
+     * Creates a stream by a raw request, because the CLI has no options for some settings. {@code nats request} expands
+     * Go templates in the subject and the body unless it is told not to.
      */
-    String create(StreamId stream, String config) {
+    String createStream(StreamId stream, String config) {
         String subject = "$JS.API.STREAM.CREATE." + stream.name();
-        String command =
-                subject.contains("{{") || config.contains("{{") ? "nats request --no-templates " : "nats request ";
-        return command + ShellWord.line(context(stream.account()), subject, config);
+        boolean looksLikeTemplate = subject.contains("{{") || config.contains("{{");
+        String command = looksLikeTemplate ? "nats request --no-templates " : "nats request ";
+        return command + ShellWord.line(contextOption(stream.account()), subject, config);
     }
 
-    static List<String> tags(List<String> tags) {
-        return tags.stream().map(t -> "--tag=" + t).toList();
+    /**
+     * Says how to reload a server. The request needs the id of the server's process, which changes at each start, so the
+     * plan has a placeholder for it. The CLI's own reload command does not show why a reload was refused (0.5.1).
+     */
+    String reloadInstruction(ServerName server) {
+        if (!ServerFact.RELOAD_BY_REQUEST.isTrueFor(version)) {
+            return "`nats-server --signal reload` on that host. If its log has an error, put the former file back";
+        }
+        String request = inSystemAccount("request --raw '$SYS.REQ.SERVER." + ConfigureServer.ID + ".RELOAD'", "");
+        return "`" + request + "`, where " + ConfigureServer.ID + " stands in the first line of `"
+                + inSystemAccount("server info", server.text())
+                + "`. If it answers with an error, put the former file back";
     }
 
-    static String host(ServerModel model) {
-        return "in " + model.home() + ", on the host of " + model.name();
+    /** Says which secret files a server needs beside its compiled configuration; empty if it needs none. */
+    String secretsInstruction() {
+        List<String> topLevelNames = cluster.secrets().stream()
+                .map(path -> path.replaceFirst("/.*", ""))
+                .distinct()
+                .toList();
+        if (topLevelNames.isEmpty()) {
+            return "";
+        }
+        return Messages.text("put %s into OUT/%s, beside `accounts.conf`; then", topLevelNames, cluster.directory())
+                + " ";
     }
 
-    String file(ServerModel model) {
+    String configFile(ServerModel model) {
         return "OUT/" + cluster.directory() + "/" + model.file();
     }
 
-    /** What must be done before a server can start with its compiled configuration; empty if that contains all it needs. */
-    String secrets() {
-        List<String> names = cluster.secrets().stream()
-                .map(f -> f.replaceFirst("/.*", ""))
-                .distinct()
-                .toList();
-        return names.isEmpty()
-                ? ""
-                : Messages.text("put %s into OUT/%s, beside `accounts.conf`; then", names, cluster.directory()) + " ";
+    static String describeHost(ServerModel model) {
+        return "in " + model.home() + ", on the host of " + model.name();
     }
 
-    /** The line of a configuration that has the tags. */
-    static String line(List<String> tags) {
-        return tags.stream().map(t -> "\"" + t + "\"").collect(Collectors.joining(", ", "`server_tags: [", "]`"));
+    static List<String> tagOptions(List<String> tags) {
+        return tags.stream().map(tag -> "--tag=" + tag).toList();
+    }
+
+    static String serverTagsLine(List<String> tags) {
+        return tags.stream().map(tag -> "\"" + tag + "\"").collect(Collectors.joining(", ", "`server_tags: [", "]`"));
+    }
+
+    private String format(String command, List<String> arguments, String account) {
+        List<String> words = Lists.concat(arguments, List.of(contextOption(account)));
+        return command + " " + ShellWord.line(words.toArray(String[]::new));
     }
 
     /**
-     * The request that makes a server reload. It needs the id of the server's process, which is new at each start, so a plan cannot
-     * contain it. The command of the CLI for it does not show the reason of a refusal (0.5.1).
+     * Selects the CLI context of an account. If the topology names none, the account's name is used: should no such
+     * context exist, the CLI fails instead of using another account.
      */
-    String reload(ServerName server) {
-        return ServerFact.RELOAD_BY_REQUEST.isTrueFor(version)
-                ? "`" + system("request --raw '$SYS.REQ.SERVER." + ConfigureServer.ID + ".RELOAD'", "")
-                        + "`, where " + ConfigureServer.ID + " stands in the first line of `"
-                        + system("server info", server.text())
-                        + "`. If it answers with an error, put the former file back"
-                : "`nats-server --signal reload` on that host. If its log has an error, put the former file back";
-    }
-
-    /** A command in the system account as a shell takes it, and what follows it, each as one word. */
-    String system(String command, String... more) {
-        String account = cluster.access().system().orElse("SYS");
-        return line("nats " + command, List.of(more), List.of(context(account)));
-    }
-
-    String of(StreamId stream, String command) {
-        return of(stream, command, List.of());
-    }
-
-    /** A command about a stream. Options come first; a name that looks like one follows two dashes. */
-    String of(StreamId stream, String command, List<String> options) {
-        String account = stream.account();
-        String begin = begun.computeIfAbsent(
-                List.of(account, command, options),
-                k -> line("nats stream " + command, options, List.of(context(account))) + " ");
-        return begin.concat((stream.name().startsWith("-") ? "-- " : "") + ShellWord.of(stream.name()));
-    }
-
-    private static String line(String command, List<String> options, List<String> last) {
-        return command + " " + ShellWord.line(Lists.with(options, last).toArray(String[]::new));
-    }
-
-    /** The option that names the context of an account. */
-    private String context(String account) {
-        return "--context="
-                + cluster.access().accounts().stream()
-                        .filter(a -> a.name().text().equals(account))
-                        .flatMap(a -> a.users().stream())
-                        .flatMap(u -> Stream.ofNullable(u.context()))
-                        .map(ContextSpec::name)
-                        .findFirst()
-                        .orElse(account);
+    private String contextOption(String account) {
+        return "--context=" + contextByAccount.getOrDefault(account, account);
     }
 }

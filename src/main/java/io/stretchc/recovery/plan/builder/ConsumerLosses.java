@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.builder;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
+import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -9,182 +10,217 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ConsumerLoss;
-import io.stretchc.recovery.plan.ConsumerLoss.Fate;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds what a plan does to consumers that are away: too few of their copies answer, or none, while their stream has survivors. A consumer can have fewer replicas than its stream. When its stream gets other servers, a consumer without a copy left is given new ones too, and starts anew; one with a copy left keeps its position (2.10.27, 2.12.15 and 2.15.3).
+ * Predicts what a plan does to the positions of consumers.
  *
- * <p>A consumer with one replica can also start anew when a server that runs leaves its stream: the meta leader then assigns it again (2.10.27 if it was on that server, 2.12.15 on any).
+ * <p>A consumer can have fewer replicas than its stream, so it can lose its quorum or all its replicas while the stream
+ * survives. When the stream gets other servers, a consumer without a surviving replica is reset to its deliver policy,
+ * and one with a surviving replica keeps its position (2.10.27, 2.12.15 and 2.15.3).
+ *
+ * <p>A consumer with one replica can also be reset when a running server leaves its stream, because the meta leader
+ * then assigns it again (on 2.10.27 if it was on that server, on 2.12.15 wherever it was).
  */
 final class ConsumerLosses {
-    private final PlanningContext facts;
-    private final boolean forGood;
-    private final Set<String> alive = new HashSet<>();
+    private final PlanningContext context;
+    private final boolean isLossPermanent;
+    private final Set<String> reachablePeerIds = new HashSet<>();
 
-    @SuppressWarnings("UnnecessaryLambda") // made once: there are thousands of streams
-    private final Predicate<Member> lives = m -> alive.contains(m.peer());
+    // What the steps of the plan do
+    private final Set<StreamId> streamsWithNewPeers = new HashSet<>();
+    private final Set<StreamId> streamsLosingRunningPeer = new HashSet<>();
+    private final Set<StreamId> recreatedStreams = new HashSet<>();
+    private final Set<StreamId> restoredStreams = new HashSet<>();
+    private final Set<ServerName> removedServers = new HashSet<>();
 
-    private final Set<StreamId> changed = new HashSet<>();
-    private final Set<StreamId> left = new HashSet<>();
-    private final Map<StreamId, Optional<Backup>> anew = new HashMap<>();
-    private final Set<ServerName> removed = new HashSet<>();
-    /** By what they depend on: thousands of streams have the same reason. */
-    private final Map<List<Object>, String> reasons = new HashMap<>();
+    ConsumerLosses(PlanningContext context, Scenario scenario, List<Step> steps) {
+        this.context = context;
+        isLossPermanent = scenario.recovers();
+        context.reachableServers().values().forEach(server -> reachablePeerIds.add(server.peer()));
+        steps.forEach(step -> recordEffects(step.action()));
+    }
 
-    ConsumerLosses(PlanningContext facts, Scenario scenario, List<Step> steps) {
-        this.facts = facts;
-        facts.reachableServers.values().forEach(s -> alive.add(s.peer()));
-        forGood = scenario.recovers();
-        for (Step step : steps) {
-            Action action = step.action();
-            StreamId stream = action.stream();
-            if (stream != null && action.is(MAKES_ANEW)) {
-                anew.put(stream, Optional.ofNullable(action.backup()));
-            } else if (stream != null && (action.is(CHANGES_REPLICAS) || action.leavesStream() != null)) {
-                changed.add(stream);
-            }
-            if (stream != null
-                    && action.leavesStream() != null
-                    && alive.contains(action.leavesStream().id())) {
-                left.add(stream);
-            }
-            Peer leaves = action.leavesMetaGroup();
-            if (leaves != null && leaves.name() != null) {
-                removed.add(leaves.name());
-            }
+    private void recordEffects(Action action) {
+        Peer removedMember = action.leavesMetaGroup();
+        if (removedMember != null && removedMember.name() != null) {
+            removedServers.add(removedMember.name());
+        }
+        StreamId stream = action.stream();
+        if (stream == null) {
+            return;
+        }
+        Peer removedPeer = action.leavesStream();
+        if (action.is(MAKES_ANEW) && action.backup() != null) {
+            restoredStreams.add(stream);
+        } else if (action.is(MAKES_ANEW)) {
+            recreatedStreams.add(stream);
+        } else if (action.is(CHANGES_REPLICAS) || removedPeer != null) {
+            streamsWithNewPeers.add(stream);
+        }
+        if (removedPeer != null && reachablePeerIds.contains(removedPeer.id())) {
+            streamsLosingRunningPeer.add(stream);
         }
     }
 
+    /** Returns the consumer part of the loss report, ordered by account and stream. */
     List<ConsumerLoss> find() {
-        return facts.snapshot.streams().stream()
-                .filter(s -> s.members().stream().anyMatch(lives) || anew.containsKey(StreamId.of(s)))
-                .flatMap(s -> find(s).stream())
-                .toList();
-    }
-
-    /** Warns of consumers that only silent servers have: without the list of their account, nobody can name them. */
-    Stream<String> unlisted() {
-        List<String> streams = facts.streams(
-                        f -> f.isDegraded() && !f.hasNoSurvivor() && (forGood || changed.contains(f.id())))
-                .filter(f ->
-                        facts.snapshot.gaps().stream().anyMatch(g -> g.subject().equals("account " + f.account())))
-                .map(f -> f.id().path())
-                .toList();
-        return streams.isEmpty() ? Stream.of() : Stream.of(Messages.text("""
-                        Nobody lists the consumers of %s now. Those whose copies are all on silent servers start anew by their
-                        `deliver_policy`, although this plan does not name them. `stretchc.json` in a backup of the stream has
-                        their positions.""", streams));
-    }
-
-    private List<ConsumerLoss> find(StreamState stream) {
-        StreamId id = StreamId.of(stream);
-        int replicas = stream.config().replicas();
         var losses = new ArrayList<ConsumerLoss>();
-        List<ConsumerState> single = !left.contains(id) || replicas < 2
-                ? List.of()
-                : stream.consumers().stream()
-                        .filter(c -> c.durable() && c.replicas() == 1 && !c.away(lives))
-                        .toList();
-        if (!single.isEmpty()) {
-            String command = ShellWord.line(stream.name(), single.get(0).name());
-            losses.add(loss(stream, single, Fate.LOST, Messages.text("""
-                    A server leaves the stream, and a consumer with one replica can then start anew on another server: what was
-                    acknowledged may be delivered again. To keep the position, first give it as many replicas as the stream has:
-                    `nats consumer edit --replicas=%s %s`.""", replicas, command)));
-        }
-        var fates = new EnumMap<Fate, List<ConsumerState>>(Fate.class);
-        for (ConsumerState c : stream.consumers()) {
-            if (c.counts() && (anew.containsKey(id) || c.away(lives))) {
-                fates.computeIfAbsent(fate(stream, c), f -> new ArrayList<>()).add(c);
+        for (StreamState stream : context.snapshot().streams()) {
+            if (stream.members().stream().anyMatch(this::isReachable) || isRecreatedOrRestored(stream)) {
+                findReassignedConsumers(stream).ifPresent(losses::add);
+                losses.addAll(findUnavailableConsumers(stream));
             }
         }
-        fates.forEach((fate, consumers) -> losses.add(loss(stream, consumers, fate, why(stream, consumers, fate))));
         return losses;
     }
 
-    private ConsumerLoss loss(StreamState stream, List<ConsumerState> consumers, Fate fate, String why) {
-        return new ConsumerLoss(
-                stream.account(),
-                stream.name(),
-                consumers.stream().map(ConsumerState::name).toList(),
-                fate,
-                why);
-    }
-
-    private Fate fate(StreamState stream, ConsumerState consumer) {
-        Optional<Backup> backup = anew.get(StreamId.of(stream));
-        if (backup != null) {
-            return backup.isPresent() ? Fate.GOES_BACK : Fate.LOST;
+    /** Warns of consumers that exist only on unreachable servers. They cannot be named if their account was not listed. */
+    Optional<String> describeUnlistedConsumers() {
+        List<String> streams = context.streams(stream -> stream.isDegraded() && !stream.hasNoSurvivor())
+                .filter(stream -> isLossPermanent || streamsWithNewPeers.contains(stream.id()))
+                .filter(stream ->
+                        context.snapshot().gaps().stream().anyMatch(gap -> gap.isAboutAccount(stream.account())))
+                .map(stream -> stream.id().path())
+                .toList();
+        if (streams.isEmpty()) {
+            return Optional.empty();
         }
-        if (!forGood
-                && !changed.contains(StreamId.of(stream))
-                && silent(stream, consumer).stream().noneMatch(removed::contains)) {
-            return Fate.WAITS;
+        return Optional.of(Messages.text("""
+                    Nobody lists the consumers of %s now. Those whose copies are all on silent servers start anew by their
+                    `deliver_policy`, although this plan does not name them. `stretchc.json` in a backup of the stream has
+                    their positions.""", streams));
+    }
+
+    /** Finds the healthy single-replica consumers that are at risk because a running server leaves their stream. */
+    private Optional<ConsumerLoss> findReassignedConsumers(StreamState stream) {
+        int replicas = stream.config().replicas();
+        if (!streamsLosingRunningPeer.contains(StreamId.of(stream)) || replicas < 2) {
+            return Optional.empty();
         }
-        return consumer.members().stream().anyMatch(lives) ? Fate.KEPT : Fate.LOST;
+        List<ConsumerState> consumers = stream.consumers().stream()
+                .filter(consumer -> consumer.durable() && consumer.replicas() == 1 && !consumer.away(this::isReachable))
+                .toList();
+        if (consumers.isEmpty()) {
+            return Optional.empty();
+        }
+        String reason = Messages.text(
+                """
+                    A server leaves the stream, and a consumer with one replica can then start anew on another server: what was
+                    acknowledged may be delivered again. To keep the position, first give it as many replicas as the stream has:
+                    `nats consumer edit --replicas=%s %s`.""", replicas, ShellWord.line(stream.name(), consumers.get(0).name()));
+        return Optional.of(entry(stream, consumers, ConsumerLoss.Fate.LOST, reason));
     }
 
-    private String why(StreamState stream, List<ConsumerState> consumers, Fate fate) {
-        var silent = new TreeSet<ServerName>();
-        (fate == Fate.KEPT ? List.<ConsumerState>of() : consumers).forEach(c -> silent.addAll(silent(stream, c)));
-        boolean gone = anew.containsKey(StreamId.of(stream));
-        return reasons.computeIfAbsent(List.of(fate, gone, silent), k -> why(fate, gone, silent));
-    }
-
-    private String why(Fate fate, boolean gone, Set<ServerName> silent) {
-        Object servers = silent.isEmpty() ? "the silent servers" : silent;
-        return switch (fate) {
-            case LOST -> {
-                if (gone) {
-                    yield "The stream is created anew, without them. Their applications must create them again, and delivery"
-                            + " starts anew.";
-                }
-                String only = silent.isEmpty() ? "" : ", only one that does not (" + Messages.all(silent) + ")";
-                String keep = forGood ? "" : Messages.text("""
-                        To keep the position, do not apply this plan, and start %s instead.""", servers);
-                yield Messages.text("""
-                        No server that answers has a copy%s. With other servers, delivery starts anew by the `deliver_policy`: what
-                        was acknowledged may be delivered again. %s""", only, keep).strip();
+    /** Finds the consumers that have no quorum or whose stream is replaced, with one entry for each outcome. */
+    private List<ConsumerLoss> findUnavailableConsumers(StreamState stream) {
+        var byOutcome = new EnumMap<ConsumerLoss.Fate, List<ConsumerState>>(ConsumerLoss.Fate.class);
+        for (ConsumerState consumer : stream.consumers()) {
+            if (consumer.counts() && (isRecreatedOrRestored(stream) || consumer.away(this::isReachable))) {
+                byOutcome
+                        .computeIfAbsent(predictOutcome(stream, consumer), outcome -> new ArrayList<>())
+                        .add(consumer);
             }
+        }
+        var losses = new ArrayList<ConsumerLoss>();
+        byOutcome.forEach((outcome, consumers) ->
+                losses.add(entry(stream, consumers, outcome, explain(stream, consumers, outcome))));
+        return losses;
+    }
+
+    private ConsumerLoss.Fate predictOutcome(StreamState stream, ConsumerState consumer) {
+        StreamId id = StreamId.of(stream);
+        if (restoredStreams.contains(id)) {
+            return ConsumerLoss.Fate.GOES_BACK;
+        }
+        if (recreatedStreams.contains(id)) {
+            return ConsumerLoss.Fate.LOST;
+        }
+        boolean losesUnreachablePeers = isLossPermanent
+                || streamsWithNewPeers.contains(id)
+                || unreachablePeers(stream, consumer).stream().anyMatch(removedServers::contains);
+        if (!losesUnreachablePeers) {
+            return ConsumerLoss.Fate.WAITS;
+        }
+        return consumer.members().stream().anyMatch(this::isReachable)
+                ? ConsumerLoss.Fate.KEPT
+                : ConsumerLoss.Fate.LOST;
+    }
+
+    private String explain(StreamState stream, List<ConsumerState> consumers, ConsumerLoss.Fate outcome) {
+        var unreachable = new TreeSet<ServerName>();
+        consumers.forEach(consumer -> unreachable.addAll(unreachablePeers(stream, consumer)));
+        return switch (outcome) {
+            case LOST -> explainReset(stream, unreachable);
             case KEPT ->
                 "Too few copies answer to elect a leader, but one does and goes with the stream: delivery goes on from"
                         + " the position that it has, and what was acknowledged after that may be delivered again.";
             case GOES_BACK ->
-                "They come back with the stream, at the positions in its backup: what was acknowledged later may be delivered"
-                        + " again. Consumers that are younger than the backup are lost.";
+                "They come back with the stream, at the positions in its backup: what was acknowledged later may be"
+                        + " delivered again. Consumers that are younger than the backup are lost.";
             case WAITS -> Messages.text("""
                     The copies are away with %s. Nothing is delivered until %s [is|are] back; with the data that was there,
-                    delivery then goes on from the position.""", servers, servers);
+                    delivery then goes on from the position.""", namesOrPlaceholder(unreachable), namesOrPlaceholder(unreachable));
         };
     }
 
-    /** The members that do not answer: of a consumer that no server reports, those of its stream. */
-    private List<ServerName> silent(StreamState stream, ConsumerState consumer) {
-        var silent = new ArrayList<ServerName>();
-        for (Member member : consumer.unseen() ? stream.members() : consumer.members()) {
-            if (member.name() != null && !lives.test(member)) {
-                silent.add(member.name());
-            }
+    private String explainReset(StreamState stream, Set<ServerName> unreachable) {
+        if (isRecreatedOrRestored(stream)) {
+            return "The stream is created anew, without them. Their applications must create them again, and delivery"
+                    + " starts anew.";
         }
-        return silent;
+        String holders = unreachable.isEmpty() ? "" : ", only one that does not (" + Messages.all(unreachable) + ")";
+        String alternative = "";
+        if (!isLossPermanent) {
+            alternative = Messages.text("""
+                    To keep the position, do not apply this plan, and start %s instead.""", namesOrPlaceholder(unreachable));
+        }
+        String explanation = Messages.text("""
+                    No server that answers has a copy%s. With other servers, delivery starts anew by the `deliver_policy`: what
+                    was acknowledged may be delivered again. %s""", holders, alternative);
+        return explanation.strip();
+    }
+
+    /** Returns a value for {@link Messages#text}, which needs the collection itself to choose singular or plural. */
+    private static Object namesOrPlaceholder(Set<ServerName> servers) {
+        return servers.isEmpty() ? "the silent servers" : servers;
+    }
+
+    /** Returns the unreachable peers of a consumer, or those of its stream if no server reports the consumer. */
+    private List<ServerName> unreachablePeers(StreamState stream, ConsumerState consumer) {
+        List<Member> peers = consumer.unseen() ? stream.members() : consumer.members();
+        return peers.stream()
+                .filter(peer -> !isReachable(peer))
+                .flatMap(peer -> Stream.ofNullable(peer.name()))
+                .toList();
+    }
+
+    private boolean isReachable(Member peer) {
+        return reachablePeerIds.contains(peer.peer());
+    }
+
+    private boolean isRecreatedOrRestored(StreamState stream) {
+        StreamId id = StreamId.of(stream);
+        return recreatedStreams.contains(id) || restoredStreams.contains(id);
+    }
+
+    private static ConsumerLoss entry(
+            StreamState stream, List<ConsumerState> consumers, ConsumerLoss.Fate outcome, String reason) {
+        List<String> names = consumers.stream().map(ConsumerState::name).toList();
+        return new ConsumerLoss(stream.account(), stream.name(), names, outcome, reason);
     }
 }

@@ -1,89 +1,104 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.StreamState.Copy;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The streams that copy from another stream of their account, as mirrors or by their sources. */
+/** An index of the <i>copying streams</i>: those that mirror or source another stream, their <i>origin</i>. */
 final class CopyingStreams {
-    private final Map<StreamId, Set<StreamState>> byOrigin = new HashMap<>();
+    private final Map<StreamId, List<StreamState>> byOrigin = new HashMap<>();
 
     CopyingStreams(ClusterSnapshot snapshot) {
-        for (StreamState s :
-                snapshot.streams().stream().filter(CopyingStreams::copies).toList()) {
-            Stream.concat(s.config().mirror().stream(), sources(s).stream())
-                    .filter(origin -> !origin.equals(s.name()))
-                    .forEach(origin -> byOrigin.computeIfAbsent(
-                                    new StreamId(s.account(), origin), o -> new LinkedHashSet<>())
-                            .add(s));
+        for (StreamState stream : snapshot.streams()) {
+            for (String origin : originsOf(stream)) {
+                if (!origin.equals(stream.name())) {
+                    byOrigin.computeIfAbsent(new StreamId(stream.account(), origin), id -> new ArrayList<>())
+                            .add(stream);
+                }
+            }
         }
     }
 
-    /** Returns whether a stream copies from another one. */
-    static boolean copies(StreamState stream) {
-        return stream.config().mirror().isPresent() || !sources(stream).isEmpty();
+    static boolean hasOrigin(StreamState stream) {
+        return !originsOf(stream).isEmpty();
     }
 
-    /** Those that copy from this stream, by name. */
-    List<StreamState> of(StreamId origin) {
-        return List.copyOf(byOrigin.getOrDefault(origin, Set.of()));
+    static boolean hasSources(StreamState stream) {
+        return !stream.config().sources().isEmpty();
+    }
+
+    private static List<String> originsOf(StreamState stream) {
+        ParsedStreamConfig config = stream.config().parsed();
+        return Stream.concat(config.mirror().stream(), config.sources().stream())
+                .map(StreamSource::name)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the streams of the same account that copy from an origin, ordered by name. */
+    List<StreamState> copyingFrom(StreamId origin) {
+        return List.copyOf(byOrigin.getOrDefault(origin, List.of()));
     }
 
     /**
-     * The entry of a stream, with the streams that may have more of what they copied from it than comes back. They go on after
-     * the last message that they took (2.14.10), but from 2.15 on, a stream remembers which incarnation of its source a message came from, and
-     * takes all messages of a restored one once more (2.15.1).
+     * Extends the loss entry of an origin with the copying streams that may still have messages that it loses. They
+     * continue after the last sequence that they copied (2.14.10). From 2.15 on, a stream remembers which incarnation of
+     * its source a message came from, and copies all messages of a restored source again (2.15.1).
      */
-    LossEntry left(LossEntry lost, ServerVersion version) {
-        long last = lost.backup() == null ? lost.lastSequence() : lost.backup().lastSequence();
-        List<StreamState> left = of(lost.id()).stream()
-                .filter(s -> s.now().copies().stream()
-                        .anyMatch(c -> c.messages() > 0
-                                && (sources(s).isEmpty()
-                                        ? c.lastSequence() > last
-                                        : lost.fate().gone())))
+    LossEntry mentionSurvivingCopies(LossEntry loss, ServerVersion version) {
+        List<StreamState> ahead = copyingFrom(loss.id()).stream()
+                .filter(stream -> mayHaveLostMessages(stream, loss))
                 .toList();
-        if (left.isEmpty() || lost.fate().whole()) {
-            return lost;
+        if (ahead.isEmpty() || loss.fate().whole()) {
+            return loss;
         }
-        List<String> again =
-                names(left, s -> !sources(s).isEmpty() && ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version));
-        // a copy of one with subjects of its own would have the same
-        List<String> waiting = names(left, s -> s.config().subjects().isEmpty() && !again.contains(s.name()));
-        String why = lost.why() + " " + Messages.text("""
-                What was copied from it is still in %s: save that with `stretchc backup`.""", names(left, s -> true));
-        if (!waiting.isEmpty()) {
-            why += " " + Messages.text("""
+        boolean sourcesRestart = ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version);
+        List<String> copyingAgain = names(ahead.stream().filter(stream -> sourcesRestart && hasSources(stream)));
+        // The advice to create a second copy does not work for a stream with subjects, which would overlap.
+        List<String> stalled = names(ahead.stream()
+                .filter(stream -> stream.config().subjects().isEmpty() && !copyingAgain.contains(stream.name())));
+
+        var sentences = new ArrayList<>(List.of(loss.why()));
+        sentences.add(Messages.text("""
+                    What was copied from it is still in %s: save that with `stretchc backup`.""", names(ahead.stream())));
+        if (!stalled.isEmpty()) {
+            sentences.add(Messages.text("""
                     %s [copies|copy] nothing more until this stream has passed the last of these messages, and never
                     [gets|get] what it stores until then. When this plan is done, create another copy beside [it|them]:
-                    `nats stream copy %s`.""", waiting, ShellWord.line(waiting.get(0), waiting.get(0) + "_2"));
+                    `nats stream copy %s`.""", stalled, ShellWord.line(stalled.get(0), stalled.get(0) + "_2")));
         }
-        if (!again.isEmpty() && lost.backup() != null) {
-            why += " "
-                    + Messages.text(
-                            "On nats-server %s, %s [takes|take] all restored messages once more.", version, again);
+        if (!copyingAgain.isEmpty() && loss.backup() != null) {
+            sentences.add(Messages.text(
+                    "On nats-server %s, %s [takes|take] all restored messages once more.", version, copyingAgain));
         }
-        return lost.because(why);
+        return loss.because(String.join(" ", sentences));
     }
 
-    private static List<String> names(List<StreamState> streams, Predicate<StreamState> which) {
-        return streams.stream().filter(which).map(StreamState::name).toList();
+    /** A mirror has the sequences of its origin, so they can be compared. A sourcing stream has its own. */
+    private static boolean mayHaveLostMessages(StreamState stream, LossEntry loss) {
+        Stream<Copy> replicasWithMessages = stream.now().copies().stream().filter(replica -> replica.messages() > 0);
+        if (hasSources(stream)) {
+            return loss.fate().gone() && replicasWithMessages.findAny().isPresent();
+        }
+        long recoveredSequence =
+                loss.backup() == null ? loss.lastSequence() : loss.backup().lastSequence();
+        return replicasWithMessages.anyMatch(replica -> replica.lastSequence() > recoveredSequence);
     }
 
-    /** The names of the streams that it sources. */
-    static List<String> sources(StreamState stream) {
-        return stream.config().sources();
+    private static List<String> names(Stream<StreamState> streams) {
+        return streams.map(StreamState::name).toList();
     }
 }

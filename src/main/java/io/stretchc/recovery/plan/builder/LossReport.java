@@ -12,116 +12,137 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Writes the entry of the loss report for a stream. */
+/** Creates the entries of the loss report, one method for each kind of risk to a stream's data. */
 public final class LossReport {
     private LossReport() {}
 
-    /**
-     * The entry for a stream as the loss has left it.
-     *
-     * @param bridged whether the site comes back with its data
-     */
-    public static LossEntry entry(StreamAssessment f, boolean bridged) {
-        return entry(f, f.impact(), f.holders(), why(f, bridged));
-    }
-
-    /** The same with another fate, and only some of the copies that are left. */
-    public static LossEntry entry(StreamAssessment f, LossEntry.Fate fate, List<ServerName> holders, String why) {
-        return new LossEntry(f.account(), f.name(), fate, holders, f.messages(), f.lastSequence(), why, null);
-    }
-
-    private static String why(StreamAssessment f, boolean bridged) {
-        return switch (f.impact()) {
-            case MAJORITY_ALIVE ->
-                "A majority is alive: " + (bridged ? "the stream accepts writes, and " : "")
-                        + "no acknowledged message is lost.";
-            case MINORITY_ALIVE, ONE_COPY_ALIVE -> {
-                boolean one = f.holders().size() == 1;
-                yield bridged
-                        ? "The stream accepts no writes until the site is back; what the site acknowledged comes back with its data."
-                        : (one
-                                        ? "The only copy left, on "
-                                                + Messages.of(f.holders().get(0)) + ", goes"
-                                        : "The survivors hold it")
-                                + " up to sequence " + f.lastSequence() + " (" + Messages.count(f.messages(), "message")
-                                + "); what the lost majority acknowledged after that"
-                                + (one ? " is lost." : " without them is lost.");
-            }
-            case NONE_ALIVE, SINGLE_LOST ->
-                bridged
-                        ? "The stream is out of reach until the site is back with its data."
-                        : "No copy is left: the whole stream is lost, unless there is a backup.";
+    /** Describes a stream whose unreachable replicas are permanently lost. */
+    public static LossEntry forPermanentLoss(StreamAssessment stream) {
+        String reason = switch (stream.impact()) {
+            case MAJORITY_ALIVE -> "A majority is alive: no acknowledged message is lost.";
+            case MINORITY_ALIVE, ONE_COPY_ALIVE -> describeMinority(stream);
+            case NONE_ALIVE, SINGLE_LOST -> "No copy is left: the whole stream is lost, unless there is a backup.";
             case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED -> "Its only copy is alive.";
         };
+        return entry(stream, stream.impact(), stream.holders(), reason);
     }
 
-    /** The entry for a stream that the plan may leave in fewer sites, or with fewer replicas in as many sites. */
-    public static LossEntry weaker(StreamAssessment f, int replicas, int sitesBefore, int sitesAfter) {
-        boolean sites = sitesAfter < sitesBefore;
-        String then = replicas == 1
-                ? "it has one replica, and is lost with that server."
-                : !sites
-                        ? "it has " + replicas + "."
-                        : sitesAfter == 1
-                                ? "all of them may be in one site, and are then lost with it."
-                                : "they may be in " + sitesAfter + " sites only.";
-        return entry(
-                f,
-                sites ? LossEntry.Fate.FEWER_SITES : LossEntry.Fate.FEWER_REPLICAS,
-                f.holders(),
-                (sites ? "Its replicas are in " + sitesBefore + " sites" : "It has " + f.replicas() + " replicas")
-                        + " now. When this plan is done, " + then);
+    private static String describeMinority(StreamAssessment stream) {
+        String extent = " up to sequence " + stream.lastSequence() + " (" + Messages.count(stream.messages(), "message")
+                + "); what the lost majority acknowledged after that";
+        if (stream.holders().size() == 1) {
+            return "The only copy left, on " + Messages.of(stream.holders().get(0)) + ", goes" + extent + " is lost.";
+        }
+        return "The survivors hold it" + extent + " without them is lost.";
     }
 
-    /** The entry for a stream of which these changes delete messages. */
-    public static LossEntry deletion(StreamAssessment f, List<SettingChange> changes, long messages, long bytes) {
+    /** Describes a stream whose unreachable replicas will come back with their data. */
+    public static LossEntry forTemporaryOutage(StreamAssessment stream) {
+        String reason = switch (stream.impact()) {
+            case MAJORITY_ALIVE ->
+                "A majority is alive: the stream accepts writes, and no acknowledged message is lost.";
+            case MINORITY_ALIVE, ONE_COPY_ALIVE ->
+                "The stream accepts no writes until the site is back; what the site acknowledged comes back with"
+                        + " its data.";
+            case NONE_ALIVE, SINGLE_LOST -> "The stream is out of reach until the site is back with its data.";
+            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED -> "Its only copy is alive.";
+        };
+        return entry(stream, stream.impact(), stream.holders(), reason);
+    }
+
+    /** Describes a declared stream that the snapshot does not show, if unreachable servers are permanently lost. */
+    public static LossEntry forPermanentLoss(StreamSpec missing) {
+        return forMissingStream(missing, "all of it is lost, unless there is a backup, or it was never created.");
+    }
+
+    /** Describes a declared stream that the snapshot does not show, if unreachable servers will come back. */
+    public static LossEntry forTemporaryOutage(StreamSpec missing) {
+        return forMissingStream(missing, "it is out of reach until the site is back, or was never created.");
+    }
+
+    private static LossEntry forMissingStream(StreamSpec spec, String consequence) {
+        return LossEntry.gone(
+                StreamId.of(spec),
+                spec.replicas(),
+                "The stream is declared, but no server that answers has a copy: " + consequence);
+    }
+
+    static LossEntry forFewerSites(StreamAssessment stream, int replicasAfter, int sitesBefore, int sitesAfter) {
+        String outcome;
+        if (replicasAfter == 1) {
+            outcome = describeReplicas(1);
+        } else if (sitesAfter == 1) {
+            outcome = "all of them may be in one site, and are then lost with it.";
+        } else {
+            outcome = "they may be in " + sitesAfter + " sites only.";
+        }
+        String reason = "Its replicas are in " + sitesBefore + " sites now. When this plan is done, " + outcome;
+        return entry(stream, LossEntry.Fate.FEWER_SITES, stream.holders(), reason);
+    }
+
+    static LossEntry forFewerReplicas(StreamAssessment stream, int replicasAfter) {
+        String reason = "It has " + stream.replicas() + " replicas now. When this plan is done, "
+                + describeReplicas(replicasAfter);
+        return entry(stream, LossEntry.Fate.FEWER_REPLICAS, stream.holders(), reason);
+    }
+
+    private static String describeReplicas(int replicas) {
+        return replicas == 1 ? "it has one replica, and is lost with that server." : "it has " + replicas + ".";
+    }
+
+    /** Describes a stream of which these changes of settings delete messages. */
+    public static LossEntry forDeletion(
+            StreamAssessment stream, List<SettingChange> changes, long messages, long bytes) {
         List<OptionalLong> counts = changes.stream()
                 .map(change -> StreamUpdateRules.deletedMessages(change, messages, bytes))
                 .toList();
         long deleted =
                 counts.stream().mapToLong(count -> count.orElse(messages)).max().orElse(0);
-        boolean upperBound = counts.stream().anyMatch(OptionalLong::isEmpty);
-        String why = Messages.text(
-                """
-                Changing %s deletes %s of the %s stored now%s. Messages that arrive before `apply` may be deleted too.""",
-                changes.stream().map(SettingChange::name).toList(),
-                upperBound ? "up to " + deleted : String.valueOf(deleted),
-                Messages.count(messages, "message"),
-                upperBound ? " (an upper bound: only the server knows which of them are affected)" : "");
+        boolean isUpperBound = counts.stream().anyMatch(OptionalLong::isEmpty);
+        List<String> settings = changes.stream().map(SettingChange::name).toList();
+        String amount = isUpperBound ? "up to " + deleted : String.valueOf(deleted);
+        String caveat = isUpperBound ? " (an upper bound: only the server knows which of them are affected)" : "";
+        String reason = Messages.text("""
+                    Changing %s deletes %s of the %s stored now%s. Messages that arrive before `apply` may be deleted too.""", settings, amount, Messages.count(messages, "message"), caveat);
         return new LossEntry(
-                f.account(),
-                f.name(),
+                stream.account(),
+                stream.name(),
                 LossEntry.Fate.MESSAGES_DELETED,
-                f.holders(),
+                stream.holders(),
                 messages,
-                f.lastSequence(),
-                why,
+                stream.lastSequence(),
+                reason,
                 null,
-                new LossEntry.Deletion(deleted, upperBound));
+                new LossEntry.Deletion(deleted, isUpperBound));
     }
 
-    /** The entry for a stream without a leader whose members lack messages of this copy. */
-    static LossEntry stray(StreamAssessment f, Copy copy) {
+    /** Describes a stream without a leader whose peers lack messages that a former peer still has. */
+    static LossEntry forOrphanedReplica(StreamAssessment stream, Copy replica) {
+        String reason = "It has no leader, and only " + Messages.of(replica.server())
+                + ", which is leaving it, has all its messages. Copy the store of that server before you approve this"
+                + " plan.";
         return new LossEntry(
-                f.account(),
-                f.name(),
+                stream.account(),
+                stream.name(),
                 LossEntry.Fate.ONE_COPY_ALIVE,
-                List.of(copy.server()),
-                copy.messages(),
-                copy.lastSequence(),
-                "It has no leader, and only " + Messages.of(copy.server())
-                        + ", which is leaving it, has all its messages. Copy the store of that server before you approve this plan.",
+                List.of(replica.server()),
+                replica.messages(),
+                replica.lastSequence(),
+                reason,
                 null);
     }
 
-    /** The entry for a declared stream that the snapshot does not show. */
-    public static LossEntry unseen(StreamSpec spec, boolean bridged) {
-        return LossEntry.gone(
-                StreamId.of(spec),
-                spec.replicas(),
-                "The stream is declared, but no server that answers has a copy: "
-                        + (bridged
-                                ? "it is out of reach until the site is back, or was never created."
-                                : "all of it is lost, unless there is a backup, or it was never created."));
+    /** Creates an entry with the message count and the last sequence of the stream's best replica. */
+    public static LossEntry entry(
+            StreamAssessment stream, LossEntry.Fate impact, List<ServerName> survivors, String reason) {
+        return new LossEntry(
+                stream.account(),
+                stream.name(),
+                impact,
+                survivors,
+                stream.messages(),
+                stream.lastSequence(),
+                reason,
+                null);
     }
 }

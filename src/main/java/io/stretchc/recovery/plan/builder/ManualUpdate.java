@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.diag.Messages;
@@ -9,51 +10,54 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a {@code nats stream edit} command needs so that it changes nothing but its step's values.
+ * What a manual {@code nats stream edit} needs in order to have the same effect as {@code apply}.
  *
- * @param options further options of the command
+ * @param options additional options of the command
  * @param remark text to append to the step's instructions; empty if there is none
  */
 record ManualUpdate(List<String> options, String remark) {
-    private static final ManualUpdate PLAIN = new ManualUpdate(List.of(), "");
-
-    /** For a stream with this configuration. The CLI switches {@code no_ack} off unless it gets {@code --no-ack} (0.5.1). */
-    static ManualUpdate keeping(String config) {
-        return config.contains("\"no_ack\":true") ? new ManualUpdate(List.of("--no-ack"), "") : PLAIN;
+    /** Preserves the other settings. The CLI turns {@code no_ack} off unless it gets {@code --no-ack} (0.5.1). */
+    static ManualUpdate preserving(String configJson) {
+        List<String> options = ParsedStreamConfig.parse(configJson).isNoAck() ? List.of("--no-ack") : List.of();
+        return new ManualUpdate(options, "");
     }
 
     /**
-     * The same for a move or scaling that {@code apply} records in the stream's metadata: see {@link StreamHome}. Since {@code
-     * --metadata} replaces all keys, the command records it only for a stream without keys of its own.
+     * Preserves the other settings, and records the stream's home in its metadata as {@code apply} does (see {@link
+     * StreamHome}). Since {@code --metadata} replaces all keys, a stream with keys of its own gets a remark instead.
      */
-    static ManualUpdate recordingHome(String config, List<String> tags, int replicas) {
-        ManualUpdate plain = keeping(config);
-        Map<String, String> metadata = StreamHome.metadata(config, tags, replicas);
-        List<String> entries = metadata.entrySet().stream()
+    static ManualUpdate recordingHome(String configJson, List<String> newTags, int newReplicas) {
+        ManualUpdate preserving = preserving(configJson);
+        Map<String, String> metadata = StreamHome.metadata(configJson, newTags, newReplicas);
+        List<String> homeEntries = metadata.entrySet().stream()
                 .filter(entry -> StreamHome.isReservedKey(entry.getKey()))
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
-        if (entries.isEmpty()) {
-            return plain;
+        if (homeEntries.isEmpty()) {
+            return preserving;
         }
-        if (entries.size() < metadata.size()) {
+        if (homeEntries.size() < metadata.size()) {
             return new ManualUpdate(
-                    plain.options,
-                    "; for a later failback, also add the metadata " + Messages.all(entries)
+                    preserving.options(),
+                    "; for a later failback, also add the metadata " + Messages.all(homeEntries)
                             + " with `nats stream edit --interactive`, as `apply` does");
         }
-        List<String> options =
-                entries.stream().map(entry -> "--metadata=" + entry).toList();
-        return new ManualUpdate(Lists.with(plain.options, options), "");
+        List<String> metadataOptions =
+                homeEntries.stream().map(entry -> "--metadata=" + entry).toList();
+        return new ManualUpdate(Lists.concat(preserving.options(), metadataOptions), "");
     }
 
-    /** The instructions for changes that the CLI has no options for. */
-    static String inEditor(String command, List<StreamSettingChange> changes) {
+    /** Returns the instructions for changes that the CLI has no options for. */
+    static String describeInteractiveEdit(String command, List<StreamSettingChange> changes) {
         return changes.stream()
-                .map(change -> change.after().isEmpty()
-                        ? "remove `" + change.setting() + "`"
-                        : "set `" + change.setting() + "` to `" + change.after() + "`")
+                .map(ManualUpdate::describeEdit)
                 .collect(Collectors.joining(
                         ", ", "run `" + command + "`, and in the editor ", "; leave everything else as it is"));
+    }
+
+    private static String describeEdit(StreamSettingChange change) {
+        return change.after().isEmpty()
+                ? "remove `" + change.setting() + "`"
+                : "set `" + change.setting() + "` to `" + change.after() + "`";
     }
 }

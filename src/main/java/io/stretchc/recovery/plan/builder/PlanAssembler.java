@@ -15,19 +15,21 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,79 +37,269 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Completes a plan: its steps have consequences for copies, leaders and what is lost. */
-record PlanAssembler(PlanningContext facts, PlanBuilder steps) {
-    /** A plan of these steps, with the loss report in order. */
-    Plan plan(Scenario scenario, Strategy strategy, Collection<LossEntry> losses, List<String> warnings) {
-        var copying = new CopyingStreams(facts.snapshot);
-        resumeCopying(copying);
-        leadAtHome();
-        var all = new ArrayList<>(UnknownVersions.warnings(facts, steps.all()));
-        all.addAll(warnings);
-        if (!scenario.recovers()) { // which is refused then
-            all.addAll(tight());
-        }
-        all.addAll(forgotten());
-        all.addAll(leftOut());
-        derivedStandbys().ifPresent(all::add);
-        var consumers = new ConsumerLosses(facts, scenario, steps.all());
-        consumers.unlisted().forEach(all::add);
-        long gigabytes = steps.moves.stream()
-                        .mapToLong(m -> m.stream().replicas() * m.stream().bytes())
-                        .sum()
-                / 1_000_000_000;
-        if (gigabytes > 0) {
-            all.add(Messages.text("""
-                    Moving streams copies up to %s GB between servers, which takes %s min at 100 MB/s.""", gigabytes, gigabytes / 6 + 1));
-        }
-        Repair.announced(steps.all()).ifPresent(all::add);
+/**
+ * Turns the steps of a scenario planner into a plan. It adds what follows from the steps, whatever the scenario: steps
+ * that keep mirrors and sourcing streams copying, warnings, further entries of the loss report, and the point of no
+ * return.
+ */
+final class PlanAssembler {
+    private static final long BYTES_PER_GIGABYTE = 1_000_000_000;
+
+    /** The transfer rate of 100 MB/s on which the estimate for moves is based. */
+    private static final int GIGABYTES_PER_MINUTE = 6;
+
+    private final PlanningContext context;
+    private final Scenario scenario;
+    private final PlanFindings findings;
+    private final StepSequence sequence;
+    private final StreamSteps streamSteps;
+    private final ProjectedState projected;
+    private final CopyingStreams copyingStreams;
+
+    PlanAssembler(PlanningContext context, Scenario scenario, PlanBuilder builder, PlanFindings findings) {
+        this.context = context;
+        this.scenario = scenario;
+        this.findings = findings;
+        sequence = builder.sequence();
+        streamSteps = builder.streams();
+        projected = builder.projected();
+        copyingStreams = new CopyingStreams(context.snapshot());
+    }
+
+    Plan assemble(Strategy strategy) {
+        insertResumeCopyingSteps();
+        insertLeaderMovesForCopyingStreams();
+        List<Step> steps = sequence.steps();
+        var consumerLosses = new ConsumerLosses(context, scenario, steps);
+        StepId pointOfNoReturn = steps.stream()
+                .filter(step -> step.risk() == Risk.IRREVERSIBLE)
+                .map(Step::id)
+                .findFirst()
+                .orElse(null);
         return new Plan(
                 scenario,
-                facts.cluster().name(),
-                facts.version,
-                facts.input.source(),
-                facts.input.fingerprint(),
+                context.cluster().name(),
+                context.version(),
+                context.input().source(),
+                context.input().fingerprint(),
                 strategy,
-                Stream.concat(losses.stream(), weaker(losses, scenario.lost() == null))
-                        .map(l -> scenario.lost() != null && !scenario.givesUp() ? l : copying.left(l, facts.version))
-                        .sorted(Comparator.comparing(LossEntry::account).thenComparing(LossEntry::stream))
-                        .toList(),
-                consumers.find(),
-                steps.all().stream()
-                        .filter(s -> s.risk() == Risk.IRREVERSIBLE)
-                        .map(Step::id)
-                        .findFirst()
-                        .orElse(null),
-                all,
-                steps.all());
+                buildLossReport(),
+                consumerLosses.find(),
+                pointOfNoReturn,
+                collectWarnings(consumerLosses),
+                steps);
     }
 
-    /** Streams whose members lack messages or that may end up in fewer sites, besides those that the loss report has already. */
-    private Stream<LossEntry> weaker(Collection<LossEntry> losses, boolean sites) {
-        Set<StreamId> told = losses.stream()
-                .filter(l -> l.deleted() == null)
+    // Steps for mirrors and sourcing streams
+
+    /**
+     * After the last wait for each moved origin, makes the streams that copy from it step down. Those with one replica
+     * are left out, because they have no other leader.
+     */
+    private void insertResumeCopyingSteps() {
+        var lastWaitByOrigin = new HashMap<StreamId, Step>();
+        for (Step step : sequence.steps()) {
+            StreamId stream = step.action().stream();
+            if (stream != null && step.action().is(WAITS) && projected.isMovedOrScaled(stream)) {
+                lastWaitByOrigin.put(stream, step);
+            }
+        }
+        sequence.insertAfterEach(step -> {
+            StreamId origin = step.action().stream();
+            if (origin == null || !step.equals(lastWaitByOrigin.get(origin))) {
+                return;
+            }
+            List<String> replicated = copyingStreams.copyingFrom(origin).stream()
+                    .filter(stream -> stream.config().replicas() > 1)
+                    .map(StreamState::name)
+                    .toList();
+            if (!replicated.isEmpty()) {
+                streamSteps
+                        .resumeCopying(origin, replicated)
+                        .ensures(step.after())
+                        .addWithReason(
+                                "These streams copy from it. Their leaders would notice only after up to 19 s that it has"
+                                        + " moved; new leaders ask it at once.");
+            }
+        });
+    }
+
+    /**
+     * Moves the leaders that step down to resume copying back to their preferred site, after the last step that could
+     * displace them again. Streams whose peers or leader the plan changes anyway are left to those steps.
+     */
+    private void insertLeaderMovesForCopyingStreams() {
+        var changedStreams = new HashSet<StreamId>();
+        var removedServers = new HashSet<ServerName>();
+        for (Step step : sequence.steps()) {
+            Action action = step.action();
+            if (action.stream() != null
+                    && (action.is(MOVES_LEADER) || action.is(CHANGES_REPLICAS) || action.leavesStream() != null)) {
+                changedStreams.add(action.stream());
+            }
+            Peer removed = action.leavesMetaGroup();
+            if (removed != null && removed.name() != null) {
+                removedServers.add(removed.name());
+            }
+        }
+        List<StreamState> steppedDown = sequence.steps().stream()
+                .flatMap(step -> step.action().copyingStreams().stream())
+                .distinct()
+                .filter(stream -> !changedStreams.contains(stream))
+                .flatMap(stream -> stream.in(context.snapshot()).stream())
+                .toList();
+        PlacementSearch placements = PlacementSearch.amongSurvivors(context);
+        Step lastDisturbance = findLastLeaderDisturbance();
+        sequence.insertAfterEach(step -> {
+            if (step.equals(lastDisturbance)) {
+                steppedDown.forEach(stream -> addLeaderMove(stream, placements, removedServers));
+            }
+        });
+    }
+
+    /** Returns the last step that can displace leaders, or the last wait for a stream after it. */
+    private @Nullable Step findLastLeaderDisturbance() {
+        Step last = null;
+        for (Step step : sequence.steps()) {
+            Action action = step.action();
+            boolean waitsAfterDisturbance = last != null && action.is(WAITS) && action.stream() != null;
+            if (action.is(DISTURBS_LEADERS) || waitsAfterDisturbance) {
+                last = step;
+            }
+        }
+        return last;
+    }
+
+    private void addLeaderMove(StreamState stream, PlacementSearch placements, Set<ServerName> removedServers) {
+        List<ServerName> holders =
+                stream.now().copies().stream().map(Copy::server).toList();
+        List<ServerName> preferred = Lists.without(placements.inPreferredSite(stream, holders), removedServers);
+        if (!preferred.isEmpty() && preferred.size() < holders.size()) {
+            streamSteps.moveLeader(StreamId.of(stream), preferred).addWithReason("Its placement prefers this site.");
+        }
+    }
+
+    // The loss report
+
+    private List<LossEntry> buildLossReport() {
+        var losses = new ArrayList<>(findings.losses());
+        losses.addAll(findUnreportedLosses());
+        boolean isTemporaryFailover = scenario.lost() != null && !scenario.givesUp();
+        if (!isTemporaryFailover) {
+            losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
+        }
+        losses.sort(Comparator.comparing(LossEntry::account).thenComparing(LossEntry::stream));
+        return List.copyOf(losses);
+    }
+
+    /** Finds streams that the planner did not report, but that have an orphaned replica or end up less redundant. */
+    private List<LossEntry> findUnreportedLosses() {
+        Set<StreamId> reported = findings.losses().stream()
+                .filter(loss -> loss.deleted() == null)
                 .map(LossEntry::id)
                 .collect(Collectors.toSet());
-        var spread = new SiteSpread(facts);
-        var end = new PlacementSearch(facts, steps.tags);
-        return facts.streams(f -> !told.contains(f.id()))
-                .flatMap(f -> f
-                        .orphanedReplica()
-                        .map(c -> LossReport.stray(f, c))
-                        .or(() -> sites && steps.changes(f) ? spread.fewer(f, steps, end) : Optional.empty())
-                        .stream());
+        var finalPlacements = new PlacementSearch(context, projected.hostTags());
+        var losses = new ArrayList<LossEntry>();
+        for (StreamAssessment stream : context.streams()) {
+            if (reported.contains(stream.id())) {
+                continue;
+            }
+            Optional<Copy> orphaned = stream.orphanedReplica();
+            if (orphaned.isPresent()) {
+                losses.add(LossReport.forOrphanedReplica(stream, orphaned.get()));
+            } else if (scenario.lost() == null && projected.hasNewPeers(stream)) {
+                findReducedRedundancy(stream, finalPlacements).ifPresent(losses::add);
+            }
+        }
+        return losses;
     }
 
-    /** Says where the standby servers will run that the plan starts although the topology does not declare them. */
-    private Optional<String> derivedStandbys() {
-        List<String> places = facts.cluster().reserves().stream()
-                .filter(ServerModel::derived)
-                .filter(standby -> steps.all().stream()
-                        .map(Step::action)
-                        .anyMatch(a ->
-                                a.role() == standby.role() && standby.name().equals(a.starts())))
+    /** Returns an entry if a stream ends up with fewer replicas, or may end up in fewer sites. */
+    private Optional<LossEntry> findReducedRedundancy(StreamAssessment stream, PlacementSearch finalPlacements) {
+        var spread = new SiteSpread(context);
+        List<String> tags = projected.effectiveTags(stream);
+        int replicas = projected.replicas(stream);
+        List<ServerName> peers =
+                stream.peers().stream().filter(spread::hasKnownSite).toList();
+        // After scaling, no particular peer is certain to stay.
+        List<ServerName> staying = projected.isScaled(stream)
+                ? List.of()
+                : Lists.without(peers, finalPlacements.peersOutside(peers, tags));
+        int sitesBefore = spread.countSites(peers);
+        int sitesAfter = spread.countSitesInWorstCase(
+                staying, finalPlacements.candidates(tags, staying), replicas - staying.size());
+        if (sitesAfter < sitesBefore) {
+            return Optional.of(LossReport.forFewerSites(stream, replicas, sitesBefore, sitesAfter));
+        }
+        return replicas < stream.replicas()
+                ? Optional.of(LossReport.forFewerReplicas(stream, replicas))
+                : Optional.empty();
+    }
+
+    // Warnings
+
+    private List<String> collectWarnings(ConsumerLosses consumerLosses) {
+        var warnings = new ArrayList<>(UnknownVersions.warnings(context, sequence.steps()));
+        warnings.addAll(findings.warnings());
+        if (!scenario.recovers()) { // A recovery is refused if a move lacks storage.
+            warnings.addAll(describeMovesWithoutStorage());
+        }
+        warnings.addAll(describeMemoryStreamsLostByRestart());
+        warnings.addAll(describeSourcesSkippedByScaleDown());
+        describeDerivedStandbys().ifPresent(warnings::add);
+        consumerLosses.describeUnlistedConsumers().ifPresent(warnings::add);
+        describeTransferVolume().ifPresent(warnings::add);
+        Repair.announced(sequence.steps()).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    /** This is only a warning, because other streams may leave those servers first. */
+    private List<String> describeMovesWithoutStorage() {
+        var capacity = new MoveCapacity(context, PlacementSearch.amongSurvivors(context));
+        return projected.moves().stream()
+                .flatMap(move -> capacity.reserve(move.stream(), move.tags()).stream())
+                .map(shortage -> shortage.sentence() + " Make room first, or the step may fail.")
+                .toList();
+    }
+
+    /** A stream that the plan moves or scales is exempt, because it gets other replicas first. */
+    private List<String> describeMemoryStreamsLostByRestart() {
+        var warnings = new ArrayList<String>();
+        for (StreamAssessment stream : context.streams()) {
+            Optional<Copy> lostReplica = stream.state().onlyInMemory().stream()
+                    .filter(replica -> projected.isRestarted(replica.server()))
+                    .findFirst();
+            if (lostReplica.isPresent() && !projected.isMovedOrScaled(stream.id())) {
+                Copy replica = lostReplica.get();
+                warnings.add(Messages.text(
+                        """
+                    This plan restarts `%s`. Only that server has the messages of %s, and it has them in memory: %s
+                    [message is|messages are] lost. To keep them, run `nats stream edit --replicas=3 %s`, then make a
+                    new plan.""", replica.server(), stream.id(), replica.messages(), ShellWord.of(stream.name())));
+            }
+        }
+        return warnings;
+    }
+
+    private List<String> describeSourcesSkippedByScaleDown() {
+        if (ServerFact.COPYING_SURVIVES_SHRINKING.isTrueFor(context.version())) {
+            return List.of();
+        }
+        return context.streams(stream -> stream.leader() != null && projected.isEverScaledToOne(stream))
+                .filter(stream -> CopyingStreams.hasSources(stream.state()))
+                .map(stream -> Messages.text("""
+                    `%s` takes messages from other streams. While it is scaled to one replica, nats-server %s can leave out
+                    some that arrive just then, for good. To copy all, let no client write to its sources during that
+                    step.""", stream.name(), context.version()))
+                .toList();
+    }
+
+    /** Says where the standbys will run that the plan starts although the topology does not declare them. */
+    private Optional<String> describeDerivedStandbys() {
+        List<String> locations = context.cluster().reserves().stream()
+                .filter(standby -> standby.derived() && isStarted(standby))
                 .map(standby -> Messages.text(
                         "%s `%s` at %s (route port %s)",
                         standby.role().title(),
@@ -115,106 +307,31 @@ record PlanAssembler(PlanningContext facts, PlanBuilder steps) {
                         standby.client(),
                         standby.route().port()))
                 .toList();
-        return places.isEmpty() ? Optional.empty() : Optional.of(Messages.text("""
-                This plan starts standby servers that the topology does not declare: %s. `apply` writes their
-                configurations. Check that these ports are free and open, and that the host has any certificates and
-                variables that they need.""", String.join(", ", places)));
-    }
-
-    /** Streams with sources that are scaled to one replica where the release does not finish what it is copying. */
-    private List<String> leftOut() {
-        boolean all = ServerFact.COPYING_SURVIVES_SHRINKING.isTrueFor(facts.version);
-        return facts.streams(f -> !all && f.leader() != null && steps.shrinks(f))
-                .filter(f -> !CopyingStreams.sources(f.stream()).isEmpty())
-                .map(f -> Messages.text("""
-                        `%s` takes messages from other streams. While it is scaled to one replica, nats-server %s can leave out
-                        some that arrive just then, for good. To copy all, let no client write to its sources during that
-                        step.""", f.name(), facts.version))
-                .toList();
-    }
-
-    /** Streams that lose their messages with a restart, unless an earlier step gives them more copies or other servers. */
-    private List<String> forgotten() {
-        return facts.streams(f -> !steps.restarted.isEmpty() && !steps.moved(f.id()))
-                .flatMap(f -> f.stream().onlyInMemory().stream()
-                        .filter(c -> steps.restarted.contains(c.server()))
-                        .map(c -> Messages.text("""
-                                This plan restarts `%s`. Only that server has the messages of %s, and it has them in memory: %s
-                                [message is|messages are] lost. To keep them, run `nats stream edit --replicas=3 %s`, then make a
-                                new plan.""", c.server(), f.id(), c.messages(), ShellWord.of(f.name()))))
-                .toList();
-    }
-
-    /** Moves that may find no room. Other streams may leave these servers before, so this is no reason to refuse. */
-    private List<String> tight() {
-        var room = new MoveCapacity(facts, new PlacementSearch(facts));
-        return steps.moves.stream()
-                .flatMap(m -> room.move(m.stream(), m.tags()))
-                .map(r -> r.sentence() + " Make room first, or the step may fail.")
-                .toList();
-    }
-
-    /** Adds a step after the last wait for each moved stream that others copy from. A stream of one replica has no other leader. */
-    private void resumeCopying(CopyingStreams copying) {
-        var waits = new HashMap<StreamId, Step>();
-        for (Step s : steps.all()) {
-            StreamId stream = s.action().stream();
-            if (stream != null && s.action().is(WAITS) && !copying.of(stream).isEmpty() && steps.moved(stream)) {
-                waits.put(stream, s);
-            }
+        if (locations.isEmpty()) {
+            return Optional.empty();
         }
-        steps.follow(s -> {
-            StreamId stream = s.action().stream();
-            if (stream == null || !s.equals(waits.get(stream))) {
-                return;
-            }
-            List<String> copies = copying.of(stream).stream()
-                    .filter(c -> c.config().replicas() > 1)
-                    .map(StreamState::name)
-                    .toList();
-            if (!copies.isEmpty()) {
-                steps.resumeCopying(stream, copies, s.after())
-                        .because(
-                                "These streams copy from it. Their leaders would notice only after up to 19 s that it has moved; new leaders ask it at once.");
-            }
-        });
+        return Optional.of(Messages.text("""
+                    This plan starts standby servers that the topology does not declare: %s. `apply` writes their
+                    configurations. Check that these ports are free and open, and that the host has any certificates and
+                    variables that they need.""", String.join(", ", locations)));
     }
 
-    /**
-     * Brings leaders that step down for the sake of copying back to their preferred site, unless their stream changes. They move
-     * after everything that could undo it.
-     */
-    private void leadAtHome() {
-        var homes = new PlacementSearch(facts);
-        var changed = new HashSet<StreamId>();
-        var leaving = new HashSet<ServerName>();
-        Step last = null;
-        for (Step s : steps.all()) {
-            Action action = s.action();
-            if (action.stream() != null
-                    && (action.is(MOVES_LEADER) || action.is(CHANGES_REPLICAS) || action.leavesStream() != null)) {
-                changed.add(action.stream());
-            }
-            if (action.leavesMetaGroup() != null && action.leavesMetaGroup().name() != null) {
-                leaving.add(action.leavesMetaGroup().name());
-            }
-            last = action.is(DISTURBS_LEADERS) || (last != null && action.is(WAITS) && action.stream() != null)
-                    ? s
-                    : last;
+    private boolean isStarted(ServerModel standby) {
+        return sequence.steps().stream()
+                .map(Step::action)
+                .anyMatch(action ->
+                        action.role() == standby.role() && standby.name().equals(action.starts()));
+    }
+
+    private Optional<String> describeTransferVolume() {
+        long bytes = projected.moves().stream()
+                .mapToLong(move -> move.stream().replicas() * move.stream().bytes())
+                .sum();
+        long gigabytes = bytes / BYTES_PER_GIGABYTE;
+        if (gigabytes <= 0) {
+            return Optional.empty();
         }
-        List<StreamState> copying = steps.all().stream()
-                .flatMap(s -> s.action().copyingStreams().stream())
-                .filter(changed::add)
-                .flatMap(copy -> copy.in(facts.snapshot).stream())
-                .toList();
-        Step end = last;
-        steps.follow(s -> (s.equals(end) ? copying : List.<StreamState>of()).forEach(stream -> {
-            List<ServerName> members =
-                    stream.now().copies().stream().map(Copy::server).toList();
-            List<ServerName> home = Lists.without(homes.atHome(stream, members), leaving);
-            if (!home.isEmpty() && home.size() < members.size()) {
-                steps.moveStreamLeader(StreamId.of(stream), home).because("Its placement prefers this site.");
-            }
-        }));
+        return Optional.of(Messages.text("""
+                    Moving streams copies up to %s GB between servers, which takes %s min at 100 MB/s.""", gigabytes, gigabytes / GIGABYTES_PER_MINUTE + 1));
     }
 }

@@ -6,68 +6,96 @@ import io.stretchc.recovery.plan.context.Lists;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Restarts servers one at a time: site by site, those of preferred sites later, and the meta leader last. */
+/**
+ * Orders restarts so that leaders move as seldom as possible: site by site, preferred sites later, then the meta
+ * leader, and finally the servers without JetStream. The meta leader steps down before its own restart.
+ */
 public final class RollingRestart {
-    private final PlanningContext facts;
-    private final PlanBuilder steps;
+    /** Adds the step that restarts one server. */
+    @FunctionalInterface
+    public interface RestartStep {
+        void add(ServerName server, List<ServerName> serversThatMustBeUp);
+    }
+
+    private final PlanningContext context;
+    private final ClusterSteps steps;
     private final List<ServerName> members;
-    private @Nullable ServerName leader;
+
+    /** The meta leader after the steps so far; null once any server may lead. */
+    private @Nullable ServerName expectedLeader;
 
     /**
-     * Creates the order of restarts.
+     * Creates a rolling restart, which may have several rounds.
      *
-     * @param members all members that are to answer while one of them restarts
+     * @param members the members of the meta group that must be reachable while one of them restarts
      */
-    public RollingRestart(PlanningContext facts, PlanBuilder steps, Collection<ServerName> members) {
-        this.facts = facts;
-        this.steps = steps;
+    public RollingRestart(PlanningContext context, PlanBuilder builder, Collection<ServerName> members) {
+        this.context = context;
         this.members = List.copyOf(members);
-        leader = facts.leader();
+        steps = builder.cluster();
+        expectedLeader = context.metaLeader();
+    }
+
+    public void restart(Collection<ServerName> servers, RestartStep restartStep) {
+        restartInOrder(sort(servers), "", restartStep);
     }
 
     /**
-     * Restarts servers: members of the meta group, then those without JetStream.
+     * Restarts servers after making the last member in the order the meta leader, so that all others restart under it.
      *
-     * @param suffix what tells the ids of these steps from those of another round
-     * @param last the reason why the last of them must lead the meta group before; null if any server may lead it
-     * @param restart adds the step for a server, during which the others answer
+     * @param idSuffix what distinguishes the step ids of this round from those of other rounds
+     * @param reason why that member must lead
      */
-    public void each(
-            Collection<ServerName> servers,
-            String suffix,
-            @Nullable String last,
-            BiConsumer<ServerName, List<ServerName>> restart) {
-        List<ServerName> order = servers.stream()
-                .sorted(Comparator.comparing((ServerName n) -> facts.serversWithoutJetStream.containsKey(n))
-                        .thenComparing(n -> n.equals(facts.leader()))
-                        .thenComparing(n -> facts.preferredLeaders(like(n)).contains(n))
-                        .thenComparing(facts::siteOf)
-                        .thenComparing(n -> n))
-                .toList();
-        ServerName end = order.stream()
-                .filter(n -> !facts.serversWithoutJetStream.containsKey(n))
-                .reduce((one, next) -> next)
-                .orElse(null);
-        if (last != null && end != null && !end.equals(leader)) {
-            steps.moveMetaLeader(List.of(end), "lead-meta-" + end + suffix).because(last);
-            leader = end;
-        }
-        for (ServerName server : order) {
-            List<ServerName> others = Lists.without(like(server), List.of(server));
-            if (server.equals(leader) && !others.isEmpty()) {
-                steps.moveMetaLeader(others, "lead-meta-off-" + server + suffix)
-                        .because("It is the last server to restart, and a server that is stopped must not lead.");
-                leader = null;
+    public void restartWithLeaderLast(
+            Collection<ServerName> servers, String idSuffix, String reason, RestartStep restartStep) {
+        List<ServerName> order = sort(servers);
+        List<ServerName> membersInOrder =
+                order.stream().filter(this::hasJetStream).toList();
+        if (!membersInOrder.isEmpty()) {
+            ServerName lastMember = membersInOrder.get(membersInOrder.size() - 1);
+            if (!lastMember.equals(expectedLeader)) {
+                steps.moveMetaLeader(List.of(lastMember), "lead-meta-" + lastMember + idSuffix)
+                        .addWithReason(reason);
+                expectedLeader = lastMember;
             }
-            restart.accept(server, others);
+        }
+        restartInOrder(order, idSuffix, restartStep);
+    }
+
+    private void restartInOrder(List<ServerName> order, String idSuffix, RestartStep restartStep) {
+        for (ServerName server : order) {
+            List<ServerName> others = Lists.without(groupOf(server), List.of(server));
+            if (server.equals(expectedLeader) && !others.isEmpty()) {
+                steps.moveMetaLeader(others, "lead-meta-off-" + server + idSuffix)
+                        .addWithReason("It is the last server to restart, and a server that is stopped must not lead.");
+                expectedLeader = null;
+            }
+            restartStep.add(server, others);
         }
     }
 
-    /** The servers that answer while this one restarts, and itself: the members, or those without JetStream. */
-    private Collection<ServerName> like(ServerName server) {
-        return facts.serversWithoutJetStream.containsKey(server) ? facts.serversWithoutJetStream.keySet() : members;
+    private List<ServerName> sort(Collection<ServerName> servers) {
+        // Each boolean key sorts the servers for which it is true to the end.
+        return servers.stream()
+                .sorted(Comparator.comparing((ServerName server) -> !hasJetStream(server))
+                        .thenComparing(server -> server.equals(context.metaLeader()))
+                        .thenComparing(server ->
+                                context.preferredLeaders(groupOf(server)).contains(server))
+                        .thenComparing(context::siteOf)
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    /** Returns the servers of which only one may be down at a time: the members, or the servers without JetStream. */
+    private Collection<ServerName> groupOf(ServerName server) {
+        return hasJetStream(server)
+                ? members
+                : context.serversWithoutJetStream().keySet();
+    }
+
+    private boolean hasJetStream(ServerName server) {
+        return !context.serversWithoutJetStream().containsKey(server);
     }
 }

@@ -13,195 +13,253 @@ import io.stretchc.recovery.steps.ServerCondition.Silent;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Brings streams to other servers or another number of replicas, one change at a time, each of which must be whole before the
- * next.
- *
- * <p>A stream with three replicas leaves a server when another one takes its place, and one with two gets a third for the time
- * being. One with a single replica gets others, too, and then keeps that of its new leader: removing its peer could remove its
- * only copy (2.15.1: the stream moves without its data).
+ * Adds the sequences of steps that give a stream other servers or another number of replicas. A stream gets one change
+ * at a time, and each change is followed by a wait until it is fully replicated again.
  */
-public record StreamMoves(PlanningContext facts, PlanBuilder steps, PlacementSearch homes) {
-    private static final int SAFE = 3;
-    private static final String WHOLE = "The stream must be whole before anything else changes it.";
+public final class StreamMoves {
+    /** With this many replicas, a stream keeps its quorum while one of them is replaced. */
+    private static final int FAULT_TOLERANT_REPLICAS = 3;
+
+    private static final String AWAIT_REASON = "The stream must be whole before anything else changes it.";
 
     /**
-     * What becomes of a stream.
+     * The state in which a plan leaves a stream.
      *
-     * @param tags its placement
-     * @param off the servers that it must leave if it keeps its placement
-     * @param why the reason for the placement, or why it must leave them
+     * @param tags its placement tags
+     * @param peersToLeave the servers that it must leave even if its tags stay the same
+     * @param reason why it moves, or why it leaves those servers
      */
-    public record Goal(List<String> tags, int replicas, List<ServerName> off, String why) {}
+    public record Goal(List<String> tags, int replicas, List<ServerName> peersToLeave, String reason) {}
 
-    /** Brings a stream to its goal. It never moves and is scaled at once: nats-server refuses that up to 2.14 (10123). */
-    public void bring(StreamAssessment fate, Goal goal) {
-        boolean moves = !Tag.same(fate.tags(), goal.tags());
-        List<ServerName> staying = Lists.without(homes.among(fate.holders()), goal.off());
-        if (!moves) {
-            grow(fate, goal.replicas());
-        }
-        if (goal.replicas() < fate.replicas()) {
-            List<ServerName> home = homes.atHome(fate.stream(), staying);
-            List<ServerName> last = home.isEmpty() ? staying : home;
-            if (!last.isEmpty() && last.size() < fate.holders().size()) {
-                steps.moveStreamLeader(fate.id(), last)
-                        .because("Scaling down keeps the leader's replica, which belongs there.");
-            }
-            scale(fate, goal.replicas(), "It is to have fewer replicas.");
-        }
-        if (moves) {
-            home(fate, goal.tags(), goal.why());
-            grow(fate, goal.replicas());
-        } else if (!goal.off().isEmpty() && (goal.replicas() > 1 || fate.replicas() == 1 || staying.isEmpty())) {
-            leave(fate, goal.off(), goal.why());
-        }
-    }
+    private final PlanningContext context;
+    private final StreamSteps steps;
+    private final ProjectedState projected;
+    private final PlacementSearch placements;
 
-    private void grow(StreamAssessment fate, int replicas) {
-        if (replicas > steps.replicas(fate)) {
-            scale(fate, replicas, "There are enough servers for all its replicas.");
-        }
-    }
-
-    /** Moves a stream to servers with these tags. */
-    public void move(StreamAssessment fate, List<String> tags, String why) {
-        List<ServerName> on = steps.placed(fate) ? homes.candidates(steps.placement(fate)) : fate.peers();
-        String values = steps.describeChange(
-                "placement.tags", String.join(", ", steps.configuredTags(fate)), String.join(", ", tags));
-        steps.move(fate, tags, false).because(why + values);
-        steps.awaitStream(fate, homes.leaving(on, tags), 0).because(WHOLE);
-    }
-
-    /** Moves a stream to the placement to which it belongs. */
-    void home(StreamAssessment fate, List<String> tags, String why) {
-        if (!steps.placed(fate)) {
-            homes.before(fate, tags)
-                    .ifPresent(t -> move(
-                            fate,
-                            t,
-                            "A stream that loses its placement stays on its servers. So it first moves to a placement"
-                                    + " that spreads it over the sites."));
-        }
-        move(fate, tags, why);
-    }
-
-    /** Moves a stream away and back: an update to the same placement moves nothing (2.10.27: an unknown peer stayed). */
-    public void detour(StreamAssessment fate, List<String> aside, String why) {
-        move(fate, aside, why + " An update to the same placement moves nothing, so it moves away, and comes back.");
-        move(fate, fate.tags(), "It goes back to its placement.");
-    }
-
-    /** Gives a stream another number of replicas. */
-    public void scale(StreamAssessment fate, int replicas, String why) {
-        scale(fate, replicas, List.of(), why);
-    }
-
-    /** The same, by which the stream leaves these servers. */
-    public void scale(StreamAssessment fate, int replicas, List<ServerName> off, String why) {
-        boolean grows = steps.replicas(fate) == 1 && replicas > 1;
-        String values =
-                steps.describeChange("replicas", String.valueOf(steps.replicas(fate)), String.valueOf(replicas));
-        steps.scale(fate, replicas, facts.filterUnreachable(off)).because(why + values);
-        steps.awaitStream(fate, off, 0).because(WHOLE);
-        if (grows
-                && CopyingStreams.copies(fate.stream())
-                && !ServerFact.COPYING_SURVIVES_GROWTH.isTrueFor(facts.version)) {
-            steps.copyAnew(fate);
-        }
-    }
-
-    /** Makes a stream of one replica copy again: only another leader asks the origin, so it needs one for the time being. */
-    public void copyAnew(StreamAssessment fate) {
-        int places = homes.candidates(fate.tags()).size();
-        if (places > 1) {
-            scale(fate, Math.min(SAFE, places), "It copies nothing, and only another leader makes it copy again.");
-            if (ServerFact.COPYING_SURVIVES_GROWTH.isTrueFor(facts.version)) {
-                steps.copyAnew(fate);
-            }
-            scale(fate, 1, "It has the number of replicas that it had.");
-        }
-    }
-
-    /** Scales a stream with fewer members than replicas to its members, and back: the meta leader then adds the others. */
-    public void refill(StreamAssessment fate, int members, String why) {
-        scale(fate, members, why);
-        scale(fate, fate.replicas(), "It gets its missing replicas.");
-    }
-
-    /** Lets other servers take the places of these members. */
-    public void replace(StreamAssessment fate, List<ServerName> members, String undo, String why) {
-        replace(fate, members.stream().map(Peer::of).toList(), List.of(), 0, undo, why);
+    StreamMoves(PlanningContext context, PlanBuilder builder, PlacementSearch placements) {
+        this.context = context;
+        this.placements = placements;
+        steps = builder.streams();
+        projected = builder.projected();
     }
 
     /**
-     * Lets other servers take the places of members, one after another. The stream cannot be whole while silent ones are left,
-     * so each waits until those that answer are current.
-     *
-     * @param by the servers of which one takes a place; empty if they are not known
-     * @param stay the number of other members that are silent and stay for now
+     * Brings a stream to its goal. It is scaled down before a move and scaled up after it, never in the same update:
+     * nats-server refuses that up to 2.14 (10123).
      */
-    public void replace(
-            StreamAssessment fate, List<Peer> members, List<ServerName> by, int stay, String undo, String why) {
-        var gone = new ArrayList<ServerName>();
-        int silent = stay + (int) members.stream().filter(this::silent).count();
-        if (!members.isEmpty() && silent == 0 && fate.isBehind() && !steps.about(fate)) {
-            steps.awaitStream(fate).because("No replica may leave before the others have all messages.");
+    public void moveToGoal(StreamAssessment stream, Goal goal) {
+        List<ServerName> stayingHolders = Lists.without(placements.filterHosts(stream.holders()), goal.peersToLeave());
+        if (!Tag.same(stream.tags(), goal.tags())) {
+            scaleDownIfNeeded(stream, goal.replicas(), stayingHolders);
+            moveHome(stream, goal.tags(), goal.reason());
+            scaleUpIfNeeded(stream, goal.replicas());
+            return;
         }
-        boolean first = true;
-        for (Peer member : members) {
-            var before = new ArrayList<Condition>();
-            if (member.name() != null && !facts.runs(member.name())) {
-                before.add(new Silent(List.of(member.name())));
-            }
-            if (!by.isEmpty()) {
-                before.add(new Answering(by));
-            }
-            if (!first && silent > 0) {
-                before.add(PlanBuilder.current(fate, silent));
-            }
-            first = false;
-            steps.remap(fate, member, before, undo).because(why);
-            Optional.ofNullable(member.name()).ifPresent(gone::add);
-            silent -= silent(member) ? 1 : 0;
-            steps.awaitStream(fate, List.copyOf(gone), silent)
-                    .because(
-                            silent == 0
-                                    ? WHOLE
-                                    : "The stream cannot be whole while another member is silent; that member is replaced next,"
-                                            + " when the new copy is complete.");
+        scaleUpIfNeeded(stream, goal.replicas());
+        scaleDownIfNeeded(stream, goal.replicas(), stayingHolders);
+        boolean scaledDownOntoStayingHolder =
+                goal.replicas() <= 1 && stream.replicas() != 1 && !stayingHolders.isEmpty();
+        if (!goal.peersToLeave().isEmpty() && !scaledDownOntoStayingHolder) {
+            drain(stream, goal.peersToLeave(), goal.reason());
         }
     }
 
-    private boolean silent(Peer member) {
-        return member.name() == null || !facts.isReachable(member.name());
+    private void scaleUpIfNeeded(StreamAssessment stream, int replicas) {
+        if (replicas > projected.replicas(stream)) {
+            scale(stream, replicas, "There are enough servers for all its replicas.");
+        }
     }
 
-    /** Takes a stream off servers that answer. */
-    public void leave(StreamAssessment fate, List<ServerName> off, String why) {
-        List<ServerName> places = homes.candidates(fate.tags());
-        List<ServerName> others = Lists.without(places, fate.holders());
-        int replicas = steps.replicas(fate);
-        int more = Math.min(SAFE, replicas + others.size());
-        if (more > replicas) {
-            scale(fate, more, why + " The stream gets other replicas before it leaves.");
+    /** Scaling down keeps the leader's replica, so the leader first moves to a server that should keep one. */
+    private void scaleDownIfNeeded(StreamAssessment stream, int replicas, List<ServerName> stayingHolders) {
+        if (replicas >= stream.replicas()) {
+            return;
         }
-        if (replicas >= SAFE || (replicas > 1 && off.size() == 1 && others.size() > 1)) {
-            replace(
-                    fate,
-                    off.stream().map(Peer::of).toList(),
-                    others,
+        List<ServerName> preferred = placements.inPreferredSite(stream.state(), stayingHolders);
+        List<ServerName> leaders = preferred.isEmpty() ? stayingHolders : preferred;
+        if (!leaders.isEmpty() && leaders.size() < stream.holders().size()) {
+            steps.moveLeader(stream.id(), leaders)
+                    .addWithReason("Scaling down keeps the leader's replica, which belongs there.");
+        }
+        scale(stream, replicas, "It is to have fewer replicas.");
+    }
+
+    /** Moves a stream to its home. If the home has no tags, the stream is first spread over the sites. */
+    private void moveHome(StreamAssessment stream, List<String> homeTags, String reason) {
+        if (homeTags.isEmpty() && !projected.hasNewPlacement(stream)) {
+            String spreadReason =
+                    "A stream that loses its placement stays on its servers. So it first moves to a placement"
+                            + " that spreads it over the sites.";
+            placements.findSpreadingTags(stream).ifPresent(tags -> move(stream, tags, spreadReason));
+        }
+        move(stream, homeTags, reason);
+    }
+
+    /** Moves a stream that has a quorum to the servers with these tags. */
+    public void move(StreamAssessment stream, List<String> tags, String reason) {
+        List<ServerName> possiblePeers = projected.hasNewPlacement(stream)
+                ? placements.candidates(projected.effectiveTags(stream))
+                : stream.peers();
+        String change = steps.describeChange(
+                "placement.tags", String.join(", ", projected.configuredTags(stream)), String.join(", ", tags));
+        steps.move(stream, tags).addWithReason(reason + change);
+        steps.awaitReplication(stream, placements.peersOutside(possiblePeers, tags))
+                .addWithReason(AWAIT_REASON);
+    }
+
+    /**
+     * Gives a stream new peers within its placement by moving it away and back. An update to the same placement moves
+     * nothing (on 2.10.27, an unknown peer stayed).
+     */
+    public void moveAwayAndBack(StreamAssessment stream, List<String> detourTags, String reason) {
+        move(
+                stream,
+                detourTags,
+                reason + " An update to the same placement moves nothing, so it moves away, and comes back.");
+        move(stream, stream.tags(), "It goes back to its placement.");
+    }
+
+    public void scale(StreamAssessment stream, int replicas, String reason) {
+        scale(stream, replicas, List.of(), reason);
+    }
+
+    /** Scales a stream, and waits until it has left these peers. */
+    public void scale(StreamAssessment stream, int replicas, List<ServerName> peersToLeave, String reason) {
+        int oldReplicas = projected.replicas(stream);
+        String change = steps.describeChange("replicas", String.valueOf(oldReplicas), String.valueOf(replicas));
+        steps.scale(stream, replicas, context.filterUnreachable(peersToLeave)).addWithReason(reason + change);
+        steps.awaitReplication(stream, peersToLeave).addWithReason(AWAIT_REASON);
+        boolean growsFromOne = oldReplicas == 1 && replicas > 1;
+        if (growsFromOne && CopyingStreams.hasOrigin(stream.state()) && !keepsCopyingWhenScaledUp()) {
+            steps.addResumeAfterScaleUp(stream);
+        }
+    }
+
+    /**
+     * Makes a stalled mirror or sourcing stream with one replica copy again. Only a new leader contacts the origin, so
+     * the stream temporarily gets more replicas.
+     */
+    public void resumeStalledSingleReplica(StreamAssessment stream) {
+        int candidates = placements.candidates(stream.tags()).size();
+        if (candidates <= 1) {
+            return;
+        }
+        scale(
+                stream,
+                Math.min(FAULT_TOLERANT_REPLICAS, candidates),
+                "It copies nothing, and only another leader makes it copy again.");
+        if (keepsCopyingWhenScaledUp()) { // On other versions, scale() has already added this step.
+            steps.addResumeAfterScaleUp(stream);
+        }
+        scale(stream, 1, "It has the number of replicas that it had.");
+    }
+
+    private boolean keepsCopyingWhenScaledUp() {
+        return ServerFact.COPYING_SURVIVES_GROWTH.isTrueFor(context.version());
+    }
+
+    /** Scales a stream with too few peers down to those that it has and up again, so that the meta leader adds the rest. */
+    public void addMissingPeers(StreamAssessment stream, String reason) {
+        scale(stream, stream.peers().size(), reason);
+        scale(stream, stream.replicas(), "It gets its missing replicas.");
+    }
+
+    /** Replaces peers with other servers of the stream's placement, one at a time. */
+    public void replacePeers(StreamAssessment stream, List<ServerName> peers, String undo, String reason) {
+        replacePeers(stream, peers.stream().map(Peer::of).toList(), List.of(), 0, undo, reason);
+    }
+
+    /**
+     * Replaces peers one at a time. While unreachable peers are left, the stream cannot be fully replicated, so each
+     * replacement waits only for the reachable replicas.
+     *
+     * @param successors the servers that may take their places, which must be reachable; empty if they are unknown
+     * @param otherDeadPeers the number of further unreachable peers, which stay for now
+     */
+    public void replacePeers(
+            StreamAssessment stream,
+            List<Peer> peers,
+            List<ServerName> successors,
+            int otherDeadPeers,
+            String undo,
+            String reason) {
+        int deadPeersLeft =
+                otherDeadPeers + (int) peers.stream().filter(this::isDead).count();
+        if (!peers.isEmpty() && deadPeersLeft == 0 && stream.isBehind() && !projected.isInvolved(stream)) {
+            steps.awaitReplication(stream).addWithReason("No replica may leave before the others have all messages.");
+        }
+        var formerPeers = new ArrayList<ServerName>();
+        for (int i = 0; i < peers.size(); i++) {
+            Peer peer = peers.get(i);
+            ServerName name = peer.name();
+            var preconditions = new ArrayList<Condition>();
+            if (name != null && !context.isRunning(name)) {
+                preconditions.add(new Silent(List.of(name)));
+            }
+            if (!successors.isEmpty()) {
+                preconditions.add(new Answering(successors));
+            }
+            if (i > 0 && deadPeersLeft > 0) {
+                preconditions.add(StreamSteps.currentExcept(stream, deadPeersLeft));
+            }
+            steps.replacePeer(stream, peer, preconditions, undo).addWithReason(reason);
+
+            if (name != null) {
+                formerPeers.add(name);
+            }
+            if (isDead(peer)) {
+                deadPeersLeft--;
+            }
+            String awaitReason = deadPeersLeft == 0
+                    ? AWAIT_REASON
+                    : "The stream cannot be whole while another member is silent; that member is replaced next,"
+                            + " when the new copy is complete.";
+            steps.awaitReplication(stream, List.copyOf(formerPeers), deadPeersLeft)
+                    .addWithReason(awaitReason);
+        }
+    }
+
+    private boolean isDead(Peer peer) {
+        return peer.name() == null || !context.isReachable(peer.name());
+    }
+
+    /**
+     * Takes a stream off reachable servers without changing its placement.
+     *
+     * <ol>
+     *   <li>A stream with fewer than three replicas is scaled up, as far as there are spare servers.
+     *   <li>If it keeps a quorum meanwhile, the peers are replaced one by one. Otherwise its leader moves to a server that
+     *       stays and it is scaled to one replica, because removing the peer of a single replica can discard the only
+     *       data (2.15.1 moves such a stream without its messages).
+     *   <li>It gets its former number of replicas back.
+     * </ol>
+     */
+    public void drain(StreamAssessment stream, List<ServerName> peersToLeave, String reason) {
+        List<ServerName> candidates = placements.candidates(stream.tags());
+        List<ServerName> spareServers = Lists.without(candidates, stream.holders());
+        int replicas = projected.replicas(stream);
+        int temporaryReplicas = Math.min(FAULT_TOLERANT_REPLICAS, replicas + spareServers.size());
+        if (temporaryReplicas > replicas) {
+            scale(stream, temporaryReplicas, reason + " The stream gets other replicas before it leaves.");
+        }
+        boolean canReplacePeers = replicas >= FAULT_TOLERANT_REPLICAS
+                || (replicas > 1 && peersToLeave.size() == 1 && spareServers.size() > 1);
+        if (canReplacePeers) {
+            replacePeers(
+                    stream,
+                    peersToLeave.stream().map(Peer::of).toList(),
+                    spareServers,
                     0,
                     "not needed: the other replicas hold everything",
-                    why + " Another server with the stream's tags takes its place.");
+                    reason + " Another server with the stream's tags takes its place.");
         } else {
-            steps.moveStreamLeader(fate.id(), places).because("Scaling down keeps the leader's replica.");
-            scale(fate, 1, off, "Only the replica of the leader stays.");
+            steps.moveLeader(stream.id(), candidates).addWithReason("Scaling down keeps the leader's replica.");
+            scale(stream, 1, peersToLeave, "Only the replica of the leader stays.");
         }
-        if (steps.replicas(fate) != replicas) {
-            scale(fate, replicas, off, "It has the number of replicas that it had.");
+        if (projected.replicas(stream) != replicas) {
+            scale(stream, replicas, peersToLeave, "It has the number of replicas that it had.");
         }
     }
 }

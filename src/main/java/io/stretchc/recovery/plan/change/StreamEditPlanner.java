@@ -1,93 +1,102 @@
 package io.stretchc.recovery.plan.change;
 
+import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
-import io.stretchc.recovery.steps.Risk;
+import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownReleases;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans the step that gives one existing stream its declared settings, or finds why no update can. */
+/**
+ * Plans the step that gives one existing stream its declared settings, or finds why no update can. The placement and
+ * the number of replicas are changed by other steps.
+ */
 final class StreamEditPlanner {
-    private final PlanningContext facts;
+    private final PlanningContext context;
     private final StreamAssessment stream;
     private final StreamSpec spec;
-    private final String config;
+
+    /** The changed top-level fields of the configuration. */
     private final List<StreamSettingChange> changes;
+
+    /** The individual settings within those fields. */
     private final List<SettingChange> details;
 
-    /** @param dropped the settings that only the previous topology declared */
-    StreamEditPlanner(PlanningContext facts, StreamAssessment stream, StreamSpec spec, List<String> dropped) {
-        this.facts = facts;
+    /**
+     * Compares a stream with its declaration.
+     *
+     * @param droppedSettings the settings that only the previous topology declared, which return to their defaults
+     */
+    StreamEditPlanner(PlanningContext context, StreamAssessment stream, StreamSpec spec, List<String> droppedSettings) {
+        this.context = context;
         this.stream = stream;
         this.spec = spec;
-        config = stream.stream().config().json();
-        changes = StreamEdit.changes(config, spec, dropped);
+        changes = StreamEdit.changes(stream.state().config().json(), spec, droppedSettings);
         details = changes.stream().flatMap(change -> change.details().stream()).toList();
     }
 
-    /** The reasons why the stream cannot get its declared settings. */
-    List<Refusal> refusals() {
+    /** Returns the reasons why the stream cannot get its declared settings. */
+    List<Refusal> findRefusals() {
+        StreamConfig config = stream.state().config();
         var refusals = new ArrayList<Refusal>();
         details.stream()
-                .filter(change -> !StreamUpdateRules.accepts(change, facts.version))
-                .forEach(change -> refusals.add(unsupported(change)));
+                .filter(change -> !StreamUpdateRules.accepts(change, context.version()))
+                .forEach(change -> refusals.add(refuseUnsupported(change)));
         if (!changes.isEmpty()) {
-            StreamUpdateRules.incompatibilities(config, changes).forEach(reason -> refusals.add(incompatible(reason)));
+            StreamUpdateRules.incompatibilities(config.json(), changes)
+                    .forEach(conflict -> refusals.add(refuseIncompatible(conflict)));
         }
-        mirrorDirectConflict().ifPresent(reason -> refusals.add(incompatible(reason)));
-        if (spec.replicas() > 1 && config.contains("\"persist_mode\":\"async\"")) {
-            refusals.add(incompatible("`persist_mode: async` allows only one replica"));
+        findMirrorDirectConflict().ifPresent(conflict -> refusals.add(refuseIncompatible(conflict)));
+        if (spec.replicas() > 1 && config.parsed().persistsAsynchronously()) {
+            refusals.add(refuseIncompatible("`persist_mode: async` allows only one replica"));
         }
         return refusals;
     }
 
-    private Refusal unsupported(SettingChange change) {
-        boolean newerVersionCan = StreamUpdateRules.accepts(change, KnownReleases.newest());
-        return Refusal.of(
-                Refusal.Reason.CHANGE,
-                """
-                The stream `%s` cannot be changed as declared: %s. nats-server %sdoes not make this change to an existing
-                stream.
+    private Refusal refuseUnsupported(SettingChange change) {
+        boolean newerVersionAccepts = StreamUpdateRules.accepts(change, KnownReleases.newest());
+        String version = newerVersionAccepts ? context.version() + " " : "";
+        String upgradeAdvice = newerVersionAccepts
+                ? ", or upgrade first: `stretchc explain --versions` lists the versions that make it"
+                : "";
+        return Refusal.of(Reason.CHANGE, """
+                    The stream `%s` cannot be changed as declared: %s. nats-server %sdoes not make this change to an existing
+                    stream.
 
-                Declare the value that the stream has%s. Or create a stream with another name, copy the messages into it
-                (`sources`), and then delete this one.""",
-                stream.id().path(),
-                change.told(),
-                newerVersionCan ? facts.version + " " : "",
-                newerVersionCan
-                        ? ", or upgrade first: `stretchc explain --versions` lists the versions that make it"
-                        : "");
+                    Declare the value that the stream has%s. Or create a stream with another name, copy the messages into it
+                    (`sources`), and then delete this one.""", stream.id().path(), change.told(), version, upgradeAdvice);
     }
 
-    private Refusal incompatible(String reason) {
-        return Refusal.of(Refusal.Reason.CHANGE, """
-                The stream `%s` cannot be changed as declared: %s.
+    private Refusal refuseIncompatible(String conflict) {
+        return Refusal.of(Reason.CHANGE, """
+                    The stream `%s` cannot be changed as declared: %s.
 
-                Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), reason, ShellWord.of(stream.name()));
+                    Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), conflict, ShellWord.of(stream.name()));
     }
 
-    /** nats-server ignores the {@code mirror_direct} of an update if it has the origin, and takes its {@code allow_direct}. */
-    private Optional<String> mirrorDirectConflict() {
+    /** If the origin is local, nats-server ignores an update's {@code mirror_direct} and uses its {@code allow_direct}. */
+    private Optional<String> findMirrorDirectConflict() {
         StreamSpec.Origin mirror = spec.config().mirror();
         if (mirror == null
                 || mirror.domain() != null
@@ -96,66 +105,72 @@ final class StreamEditPlanner {
             return Optional.empty();
         }
         return new StreamId(stream.account(), mirror.name())
-                .in(facts.snapshot)
-                .filter(origin -> new StreamSettings(origin.config().json()).has("allow_direct")
-                        != spec.config().mirrorDirect())
+                .in(context.snapshot())
+                .filter(origin ->
+                        origin.config().parsed().allowsDirect() != spec.config().mirrorDirect())
                 .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.of(origin.name())
                         + ", which has to be changed first, with `--target`");
     }
 
-    /** Adds the step, if anything changes, with its entry in the loss report and its warnings. */
-    void addTo(PlanBuilder steps, Collection<LossEntry> losses, Collection<String> warnings) {
+    /** Adds the step if anything changes, with its warnings and its entry in the loss report. */
+    void addStep(PlanBuilder steps, PlanFindings findings) {
         if (changes.isEmpty()) {
             return;
         }
-        long messages = stream.stream().most(StreamState.Copy::messages);
-        long bytes = stream.stream().bytes();
+        long messages = stream.state().most(StreamState.Copy::messages);
+        long bytes = stream.bytes();
+        var reason = new StringJoiner(" ");
+        reason.add(
+                details.stream().map(SettingChange::told).collect(Collectors.joining(", ", "By the topology, ", ".")));
+
         List<SettingChange> deleting = details.stream()
                 .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))
                 .toList();
-        var reason = new StringBuilder(
-                details.stream().map(SettingChange::told).collect(Collectors.joining(", ", "By the topology, ", ".")));
         if (!deleting.isEmpty()) {
-            LossEntry loss = LossReport.deletion(stream, deleting, messages, bytes);
-            losses.add(loss);
-            reason.append(' ').append(loss.why());
-            warnings.add(Messages.text(
-                    "Messages of the %s that its new settings do not keep are deleted at once.", stream.label()));
+            LossEntry loss = LossReport.forDeletion(stream, deleting, messages, bytes);
+            findings.addLoss(loss);
+            reason.add(loss.why());
+            findings.warn("Messages of the %s that its new settings do not keep are deleted at once.", stream.label());
         }
         List<SettingChange> permanent =
                 details.stream().filter(StreamUpdateRules::isPermanent).toList();
-        permanent.forEach(change -> reason.append(' ').append(whyPermanent(change)));
-        List<String> disruptions = disruptions();
-        warnings.addAll(disruptions);
-        if (deleting.isEmpty() && permanent.isEmpty()) {
-            Risk risk = disruptions.isEmpty() ? Risk.SAFE : Risk.DISRUPTIVE;
-            steps.edit(stream, changes, risk, "give it its former settings again")
-                    .because(reason.toString());
+        permanent.forEach(change -> reason.add(explainPermanentChange(change)));
+        List<String> disruptions = describeDisruptions();
+        disruptions.forEach(findings::addWarning);
+
+        StepDraft step = steps.streams().edit(stream, changes);
+        String undo = "give it its former settings again";
+        if (!deleting.isEmpty() || !permanent.isEmpty()) {
+            step = step.irreversible();
+        } else if (!disruptions.isEmpty()) {
+            step = step.disruptive(undo);
         } else {
-            steps.edit(stream, changes, Risk.IRREVERSIBLE, null).because(reason.toString());
+            step = step.safe(undo);
         }
+        step.addWithReason(reason.toString());
     }
 
-    private String whyPermanent(SettingChange change) {
+    private String explainPermanentChange(SettingChange change) {
         if (!StreamUpdateRules.promotesMirror(change)) {
             return "nats-server never switches " + Messages.of(change.name()) + " off again.";
         }
         String promotion =
                 "The mirror becomes an ordinary stream, which takes no more messages from its origin. It cannot"
                         + " become a mirror again.";
-        long lag = stream.stream().now().origins().stream()
+        long lag = stream.state().now().origins().stream()
                 .mapToLong(StreamState.Origin::lag)
                 .sum();
-        return lag == 0
-                ? promotion
-                : promotion + " It lacks " + Messages.count(lag, "message")
-                        + " of its origin now: while the origin is alive, let it copy them first.";
+        if (lag == 0) {
+            return promotion;
+        }
+        return promotion + " It lacks " + Messages.count(lag, "message")
+                + " of its origin now: while the origin is alive, let it copy them first.";
     }
 
-    /** Warnings about changes that publishers or consumers notice. */
-    private List<String> disruptions() {
+    /** Returns warnings about changes that publishers or consumers notice. */
+    private List<String> describeDisruptions() {
         var warnings = new ArrayList<String>();
-        List<String> uncovered = uncoveredSubjects();
+        List<String> uncovered = findUncoveredSubjects();
         if (!uncovered.isEmpty()) {
             warnings.add(Messages.text("""
                     The %s no longer takes all messages of %s: those that no other stream takes are not stored, and their
@@ -175,23 +190,26 @@ final class StreamEditPlanner {
         return warnings;
     }
 
-    private List<String> uncoveredSubjects() {
+    /** Returns the current subjects that no new subject covers completely. */
+    private List<String> findUncoveredSubjects() {
+        List<String> oldSubjects = stream.state().config().subjects();
         return changes.stream()
                 .filter(change -> change.setting().equals("subjects"))
                 .map(StreamSettingChange::newTexts)
-                .flatMap(subjects -> stream.stream().config().subjects().stream()
-                        .filter(old -> subjects.stream().noneMatch(subject -> covers(subject, old))))
+                .flatMap(newSubjects -> oldSubjects.stream()
+                        .filter(old -> newSubjects.stream().noneMatch(subject -> isSupersetOf(subject, old))))
                 .toList();
     }
 
-    /** Returns whether each subject that matches the narrow one also matches the wide one. */
-    private static boolean covers(String wide, String narrow) {
-        return narrow.matches(Stream.of(wide.split("\\.", -1))
+    /** Returns whether each subject that matches the narrow pattern also matches the wide one. */
+    private static boolean isSupersetOf(String wide, String narrow) {
+        String regex = Stream.of(wide.split("\\.", -1))
                 .map(token -> switch (token) {
                     case ">" -> ".+";
                     case "*" -> "[^.>]+";
                     default -> Pattern.quote(token);
                 })
-                .collect(Collectors.joining("\\.")));
+                .collect(Collectors.joining("\\."));
+        return narrow.matches(regex);
     }
 }

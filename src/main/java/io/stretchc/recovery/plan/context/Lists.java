@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Lists that are made of others. */
+/** Order-preserving operations on lists. */
 public final class Lists {
     private Lists() {}
 
-    public static <T> List<T> with(Collection<T> some, Collection<T> more) {
-        var all = new ArrayList<T>(some);
-        all.addAll(more);
-        return all;
+    public static <T> List<T> concat(Collection<T> first, Collection<T> second) {
+        var result = new ArrayList<T>(first);
+        result.addAll(second);
+        return result;
     }
 
-    public static <T> List<T> without(Collection<T> all, Collection<T> some) {
-        return all.stream().filter(n -> !some.contains(n)).toList();
+    public static <T> List<T> without(Collection<T> elements, Collection<T> excluded) {
+        return elements.stream().filter(element -> !excluded.contains(element)).toList();
     }
 }

@@ -1,11 +1,9 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Declared;
 import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
@@ -14,253 +12,260 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.StreamAssessment;
-import io.stretchc.recovery.steps.ShellWord;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a placement for a stream: the fallbacks of its placement in their order, then the tags of each surviving site, then the other declared placements. A placement counts only if servers that answer fill it, with distinct unique tags, and if no silent server has its tags: for 150 s and more (every version), the meta leader would still give a replica to a server that was killed.
+ * Answers where streams belong and where they can be placed, given a set of hosts and their tags. Planners usually
+ * search among the hosts that the cluster will have when the plan is done.
+ *
+ * <p>A plan cannot choose the servers of a stream. It sets placement tags, and the meta leader picks any servers that
+ * match them and differ in their unique tag. Those servers are the <i>candidates</i>. A stream's <i>home</i> is the
+ * placement that it has when nothing has failed.
  */
 public final class PlacementSearch {
-    private final PlanningContext facts;
-    private final SortedMap<ServerName, List<String>> pool;
-    private final List<Placement> placements;
-    private final Map<List<String>, List<ServerName>> candidates = new HashMap<>();
-    private final Map<List<String>, Boolean> shunned = new HashMap<>();
-    private final Map<List<String>, Optional<Placement>> byTags = new HashMap<>();
-    private final Map<List<Object>, Optional<List<String>>> refuges = new HashMap<>();
+    private final PlanningContext context;
+    private final SortedMap<ServerName, List<String>> hostTags;
+    private final List<Placement> declaredPlacements;
 
-    /** Searches in a cluster that goes on with the servers that answer outside the site. */
-    public PlacementSearch(PlanningContext facts) {
-        this(facts, facts.hostTags());
-    }
+    // Both are asked several times for every stream, and there are few distinct lists of tags.
+    private final Map<List<String>, List<ServerName>> candidatesByTags = new HashMap<>();
+    private final Map<List<String>, Boolean> unavailableMatchByTags = new HashMap<>();
 
-    /** Searches in a cluster of these servers, with their tags. */
-    public PlacementSearch(PlanningContext facts, SortedMap<ServerName, List<String>> pool) {
-        this.facts = facts;
-        this.pool = pool;
-        placements = facts.topology.placements().stream()
-                .sorted(Comparator.comparing(p -> p.name().text()))
+    public PlacementSearch(PlanningContext context, SortedMap<ServerName, List<String>> hostTags) {
+        this.context = context;
+        this.hostTags = new TreeMap<>(hostTags);
+        declaredPlacements = context.topology().placements().stream()
+                .sorted(Comparator.comparing(placement -> placement.name().text()))
                 .toList();
     }
 
-    /**
-     * The tags of the placement to which a stream belongs: the declared ones, none for a declared stream that may be anywhere,
-     * and for a stream that is not declared those from which a plan moved it. No value if that is not known.
-     */
-    public Optional<List<String>> home(StreamAssessment fate) {
-        return facts.declaredStreams
-                .of(fate.stream())
-                .map(facts.topology::tags)
-                .or(() -> StreamHome.of(fate.stream().config().json()));
+    /** Creates a search among the survivors, with the tags that they run with now. */
+    public static PlacementSearch amongSurvivors(PlanningContext context) {
+        return new PlacementSearch(context, context.hostTags());
     }
 
-    /** The number of replicas that belongs to a stream: the declared one, or the one from which a plan scaled it if that has room. */
-    public int replicas(StreamAssessment fate) {
-        return facts.declaredStreams
-                .of(fate.stream())
-                .map(StreamSpec::replicas)
-                .or(() -> StreamHome.replicas(fate.stream().config().json())
-                        .filter(r -> r > fate.replicas() && fits(home(fate).orElse(fate.tags()), r)))
-                .orElse(fate.replicas());
+    // Hosts
+
+    /** Returns the hosts of this search, sorted by name. */
+    public Set<ServerName> hosts() {
+        return Collections.unmodifiableSet(hostTags.keySet());
     }
 
-    /**
-     * The tags that spread a stream over the sites before it goes back to where it may be anywhere: a server leaves the
-     * replicas of a stream where they are when its placement ends (2.10.27, 2.12.15, 2.15.3). Empty if it does not go there.
-     */
-    public Optional<List<String>> before(StreamAssessment fate, List<String> home) {
-        return home.isEmpty()
-                ? facts.declaredStreams
-                        .spreading(fate.replicas())
-                        .filter(t -> fits(t, fate.replicas()) && !Tag.same(t, fate.tags()))
-                : Optional.empty();
+    /** Returns the tags that a host has in this search; empty for any other server. */
+    public List<String> tagsOf(ServerName server) {
+        return hostTags.getOrDefault(server, List.of());
     }
 
-    /** The declared placement; for a stream that is not declared, the placement that has the tags to which it belongs. */
-    public Optional<Placement> placement(StreamState stream) {
-        Optional<StreamSpec> spec = facts.declaredStreams.of(stream);
-        if (spec.isPresent()) {
-            return placement(spec.get());
-        }
-        List<String> home =
-                StreamHome.of(stream.config().json()).orElse(stream.config().placementTags());
-        return byTags.computeIfAbsent(
-                home,
-                tags -> placements.stream()
-                        .filter(p -> Tag.same(p.tags(), tags))
-                        .findFirst());
+    /** Adds a host to the search, or replaces its tags. */
+    public void putHost(ServerName server, List<String> tags) {
+        hostTags.put(server, tags);
+        candidatesByTags.clear();
     }
 
-    public Optional<Placement> placement(StreamSpec spec) {
-        return facts.topology.placement(spec.placement());
+    /** Returns those of the servers that are hosts of this search, sorted. */
+    public List<ServerName> filterHosts(Collection<ServerName> servers) {
+        return servers.stream().filter(hostTags::containsKey).sorted().toList();
     }
 
-    /** Those of the servers that are in the site in which the stream's placement wants the leader; empty if it wants none. */
-    public List<ServerName> atHome(StreamState stream, Collection<ServerName> servers) {
-        return atHome(placement(stream), servers);
+    /** Returns the hosts that match the tags, one for each unique tag. */
+    public List<ServerName> candidates(List<String> tags) {
+        return candidatesByTags.computeIfAbsent(tags, key -> candidates(key, List.of()));
     }
 
-    /** The same for a placement. */
-    public List<ServerName> atHome(Optional<Placement> placement, Collection<ServerName> servers) {
-        SiteName site = placement.map(Placement::preferredSite).orElse(null);
-        return site == null
-                ? List.of()
-                : servers.stream()
-                        .filter(n -> facts.homeSiteOf(n).equals(site.text()))
-                        .sorted()
-                        .toList();
+    /** Returns the hosts that can join the staying peers: they match the tags and have unique tags of their own. */
+    public List<ServerName> candidates(List<String> tags, Collection<ServerName> stayingPeers) {
+        return Tag.candidates(
+                hostTags.keySet(),
+                stayingPeers,
+                tags,
+                context.cluster().uniqueTag().prefix(),
+                this::tagsOf);
     }
 
-    /** The fallbacks of a placement, in their order. */
-    public List<Placement> fallbacks(Placement from) {
-        return facts.topology.fallbacks(from.name());
-    }
-
-    /** Finds tags for a stream with so many replicas, without the lost site. */
-    public Optional<List<String>> refuge(@Nullable Placement from, int replicas) {
-        return refuges.computeIfAbsent(
-                List.of(replicas, from == null ? "" : from.name().text()),
-                k -> Stream.of(
-                                Stream.ofNullable(from)
-                                        .flatMap(p -> fallbacks(p).stream())
-                                        .map(Placement::tags),
-                                otherSites()
-                                        .sorted(Comparator.comparing(s -> !s.preferredLeader()))
-                                        .flatMap(PlacementSearch::tags),
-                                placements.stream().filter(p -> !p.equals(from)).map(Placement::tags))
-                        .flatMap(s -> s)
-                        .filter(tags -> !tags.isEmpty() && fits(tags, replicas) && !shunned(tags))
-                        .findFirst());
-    }
-
-    private Stream<Site> otherSites() {
-        return facts.topology.sites().stream().filter(s -> !facts.isSite(s.name()));
-    }
-
-    private static Stream<List<String>> tags(Site site) {
-        return site.tag().map(List::of).stream();
-    }
-
-    /** Returns whether so many servers have these tags. */
-    public boolean fits(List<String> tags, int replicas) {
+    public boolean canHold(List<String> tags, int replicas) {
         return candidates(tags).size() >= replicas;
     }
 
-    /** Servers with these tags, one for each unique tag. */
-    public List<ServerName> candidates(List<String> tags) {
-        return candidates.computeIfAbsent(tags, t -> candidates(t, List.of()));
-    }
-
-    /** Servers that can be added to those that stay: they have these tags, and unique tags of their own. */
-    public List<ServerName> candidates(List<String> tags, Collection<ServerName> stay) {
-        return Tag.candidates(
-                pool.keySet(), stay, tags, facts.cluster().uniqueTag().prefix(), n -> pool.getOrDefault(n, List.of()));
-    }
-
-    /** Those of these servers that there are. */
-    public List<ServerName> among(Collection<ServerName> servers) {
-        return servers.stream().filter(pool.keySet()::contains).sorted().toList();
-    }
-
-    /** Those of a stream's members that leave it when it moves to these tags. */
-    public List<ServerName> leaving(Collection<ServerName> members, List<String> tags) {
-        return members.stream()
-                .filter(n -> !pool.containsKey(n) || !Tag.matches(pool.getOrDefault(n, List.of()), tags))
+    /** Returns the peers that a stream loses when it is placed at these tags, sorted. */
+    public List<ServerName> peersOutside(Collection<ServerName> peers, List<String> tags) {
+        return peers.stream()
+                .filter(peer -> !hostTags.containsKey(peer) || !Tag.matches(tagsOf(peer), tags))
                 .sorted()
                 .toList();
     }
 
-    /** Finds another placement that can be filled, to which a stream can move in order to come back. */
-    public Optional<List<String>> detour(List<String> from, int replicas) {
-        return Stream.of(
-                        facts.declaredStreams.spreading(replicas).filter(t -> from.isEmpty()).stream(),
-                        placements.stream().map(Placement::tags),
-                        facts.topology.sites().stream().flatMap(PlacementSearch::tags))
-                .flatMap(s -> s)
-                .filter(tags -> !tags.isEmpty() && !Tag.same(tags, from) && fits(tags, replicas))
+    /**
+     * Returns whether the meta leader could place a replica with these tags on an unreachable member, or on a standby
+     * that is only meant to vote. On every version, it considers a killed server alive for 150 s and more.
+     */
+    public boolean matchesUnavailableServer(List<String> tags) {
+        return unavailableMatchByTags.computeIfAbsent(
+                tags,
+                key -> context.cluster()
+                        .all()
+                        .filter(this::isUnavailable)
+                        .anyMatch(model -> Tag.matches(model.tags(), key)));
+    }
+
+    /** A server that was removed from the meta group is harmless, because it gets no replicas. */
+    private boolean isUnavailable(ServerModel model) {
+        boolean unreachableMember =
+                model.role() == Role.SERVER && !context.isReachable(model.name()) && context.isMetaMember(model.name());
+        return model.role().votesOnly() || unreachableMember;
+    }
+
+    // Where a stream belongs
+
+    /**
+     * Returns the tags of a stream's home: the declared tags (an empty list if it may be anywhere), or for an undeclared
+     * stream the tags that an earlier plan recorded in its metadata. There is no value if neither exists.
+     */
+    public Optional<List<String>> findHomeTags(StreamAssessment stream) {
+        return context.declarationOf(stream)
+                .map(context.topology()::tags)
+                .or(() -> StreamHome.of(stream.state().config().json()));
+    }
+
+    /** Returns the tags of a stream's home, or its current tags if the home is unknown. */
+    public List<String> homeTags(StreamAssessment stream) {
+        return findHomeTags(stream).orElse(stream.tags());
+    }
+
+    /**
+     * Returns the number of replicas that a stream should have: the declared number; else the higher number that an
+     * earlier plan recorded, if its home can hold that many; else the current number.
+     */
+    public int homeReplicas(StreamAssessment stream) {
+        return context.declarationOf(stream)
+                .map(StreamSpec::replicas)
+                .or(() -> findRecordedReplicas(stream))
+                .orElse(stream.replicas());
+    }
+
+    private Optional<Integer> findRecordedReplicas(StreamAssessment stream) {
+        return StreamHome.replicas(stream.state().config().json())
+                .filter(recorded -> recorded > stream.replicas() && canHold(homeTags(stream), recorded));
+    }
+
+    /** Returns the declared placement of a stream, or for an undeclared stream a placement with the tags of its home. */
+    public Optional<Placement> findPlacement(StreamState stream) {
+        Optional<StreamSpec> spec = context.declaredStreams().of(stream);
+        if (spec.isPresent()) {
+            return findPlacement(spec.get());
+        }
+        List<String> homeTags =
+                StreamHome.of(stream.config().json()).orElse(stream.config().placementTags());
+        return declaredPlacements.stream()
+                .filter(placement -> Tag.same(placement.tags(), homeTags))
                 .findFirst();
     }
 
-    /** Returns whether a recovery (without the site, if the plan is about one) may have given a stream these tags. */
-    boolean refuges(List<String> tags) {
-        return Stream.concat(
-                        otherSites().flatMap(PlacementSearch::tags),
-                        placements.stream().flatMap(p -> fallbacks(p).stream()).map(Placement::tags))
-                .anyMatch(t -> Tag.same(t, tags));
+    public Optional<Placement> findPlacement(StreamSpec spec) {
+        return context.topology().placement(spec.placement());
     }
 
-    /**
-     * Says what to do about streams that are not declared and that a recovery may have moved, since neither it nor nats-server
-     * records the placement that they had. Empty if there are none among these.
-     */
-    public Optional<String> homeless(Collection<StreamAssessment> all) {
-        List<StreamAssessment> streams =
-                all.stream().filter(f -> home(f).isEmpty() && refuges(f.tags())).toList();
-        if (streams.isEmpty()) {
-            return Optional.empty();
+    /** Returns those of the servers that are in the site that a stream prefers for its leader; none if it prefers none. */
+    public List<ServerName> inPreferredSite(StreamState stream, Collection<ServerName> servers) {
+        return inPreferredSite(findPlacement(stream), servers);
+    }
+
+    public List<ServerName> inPreferredSite(StreamSpec spec, Collection<ServerName> servers) {
+        return inPreferredSite(findPlacement(spec), servers);
+    }
+
+    private List<ServerName> inPreferredSite(Optional<Placement> placement, Collection<ServerName> servers) {
+        SiteName preferred = placement.map(Placement::preferredSite).orElse(null);
+        if (preferred == null) {
+            return List.of();
         }
-        return Optional.of(Messages.text("""
-                The topology does not declare %s, and a recovery, an evacuation or a fallback may have moved [it. Its|them.
-                Their] former placement is not recorded, so it stays as it is. To place a stream, declare it and use `stretchc
-                plan home`, or use %s.""", names(streams), spread(streams)));
+        return servers.stream()
+                .filter(server -> context.homeSiteOf(server).equals(preferred.text()))
+                .sorted()
+                .toList();
+    }
+
+    // Where else a stream can go
+
+    /** Returns the declared fallbacks of a placement, the most preferred first. */
+    public List<Placement> fallbacksOf(Placement placement) {
+        return context.topology().fallbacks(placement.name());
+    }
+
+    public Optional<List<String>> findFallbackTags(StreamAssessment stream) {
+        return findFallbackTags(findPlacement(stream.state()).orElse(null), stream.replicas());
     }
 
     /**
-     * Says how streams that are not declared get back the placement from which a plan moves them, if no later plan knows it.
+     * Finds tags for a stream that must leave its placement. It tries the placement's fallbacks, then each surviving
+     * site (preferred sites first), then all other declared placements. The first one wins that can hold all replicas
+     * and matches no unavailable server.
      *
-     * @param back the command that brings declared streams back
+     * @param current the placement that the stream leaves; null if the topology has none for it
      */
-    public Optional<String> oneWay(Collection<StreamAssessment> moved, String back) {
-        List<StreamAssessment> streams = StreamHome.noted(false, facts.version)
-                ? List.of()
-                : moved.stream().filter(f -> !facts.hasDeclaredPlacement(f)).toList();
-        List<String> edits = streams.stream()
-                .map(f -> f.tags().isEmpty() ? spread(List.of(f)) : edit(List.of(f), Declared.options(f.tags())))
-                .toList();
-        return streams.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Messages.text("""
-                `stretchc %s` leaves %s where this plan moves [it|them], since the topology does not declare [it|them].
-                Afterwards, give [it its|them their] former placement again: %s.""", back, names(streams), String.join(", ", edits)));
+    public Optional<List<String>> findFallbackTags(@Nullable Placement current, int replicas) {
+        var options = new ArrayList<List<String>>();
+        if (current != null) {
+            fallbacksOf(current).forEach(fallback -> options.add(fallback.tags()));
+        }
+        survivingSites()
+                .sorted(Comparator.comparing(site -> !site.preferredLeader()))
+                .flatMap(PlacementSearch::siteTags)
+                .forEach(options::add);
+        declaredPlacements.stream().filter(other -> !other.equals(current)).forEach(other -> options.add(other.tags()));
+        return options.stream()
+                .filter(tags -> !tags.isEmpty() && canHold(tags, replicas) && !matchesUnavailableServer(tags))
+                .findFirst();
     }
 
-    private static List<String> names(List<StreamAssessment> streams) {
-        return streams.stream().map(StreamAssessment::name).toList();
+    /** Finds other tags to which a stream can move temporarily, in order to get new peers when it moves back. */
+    public Optional<List<String>> findDetourTags(List<String> currentTags, int replicas) {
+        var options = new ArrayList<List<String>>();
+        if (currentTags.isEmpty()) {
+            context.declaredStreams().spreading(replicas).ifPresent(options::add);
+        }
+        declaredPlacements.forEach(placement -> options.add(placement.tags()));
+        context.topology().sites().stream().flatMap(PlacementSearch::siteTags).forEach(options::add);
+        return options.stream()
+                .filter(tags -> !tags.isEmpty() && !Tag.same(tags, currentTags) && canHold(tags, replicas))
+                .findFirst();
     }
 
-    /** The command that places streams, best over the sites. */
-    private String spread(List<StreamAssessment> streams) {
-        int replicas =
-                streams.stream().mapToInt(StreamAssessment::replicas).max().orElse(0);
-        return edit(
-                streams,
-                Declared.options(facts.declaredStreams.spreading(replicas).orElse(List.of("TAG"))));
+    /**
+     * Finds tags that spread a stream over the sites. A stream needs them before its placement is removed, because
+     * nats-server then leaves the replicas where they are (2.10.27, 2.12.15, 2.15.3).
+     */
+    public Optional<List<String>> findSpreadingTags(StreamAssessment stream) {
+        return context.declaredStreams()
+                .spreading(stream.replicas())
+                .filter(tags -> canHold(tags, stream.replicas()) && !Tag.same(tags, stream.tags()));
     }
 
-    private static String edit(List<StreamAssessment> streams, String options) {
-        String name = streams.size() == 1 ? ShellWord.of(streams.get(0).name()) : "NAME";
-        return "`nats stream edit " + name + " " + options + "`";
+    /** Returns whether these are the tags of a surviving site or of a fallback, which a failover may have assigned. */
+    public boolean isFailoverTarget(List<String> tags) {
+        Stream<List<String>> fallbackTags = declaredPlacements.stream()
+                .flatMap(placement -> fallbacksOf(placement).stream())
+                .map(Placement::tags);
+        return Stream.concat(survivingSites().flatMap(PlacementSearch::siteTags), fallbackTags)
+                .anyMatch(target -> Tag.same(target, tags));
     }
 
-    /** Returns whether a replica could be given to a server that does not answer, has the name of such a server, or only votes. */
-    public boolean shunned(List<String> tags) {
-        return shunned.computeIfAbsent(
-                tags, t -> facts.cluster().all().filter(this::avoided).anyMatch(m -> Tag.matches(m.tags(), t)));
+    private Stream<Site> survivingSites() {
+        return context.topology().sites().stream().filter(site -> !context.isSite(site.name()));
     }
 
-    /** A server that was removed is given no replica. */
-    private boolean avoided(ServerModel model) {
-        return model.role().votesOnly()
-                || (model.role() == Role.SERVER
-                        && !facts.isReachable(model.name())
-                        && facts.isMetaMember(model.name()));
+    private static Stream<List<String>> siteTags(Site site) {
+        return site.tag().map(List::of).stream();
     }
 }

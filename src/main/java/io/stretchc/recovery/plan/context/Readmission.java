@@ -5,137 +5,190 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.MetaCondition.MajorityWithout;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The servers that are to be members again, and the follower that can be restarted for that. */
+/**
+ * Classifies the servers that must become members again under their own names, and chooses the follower whose restart
+ * makes that possible. A requested server is in one of four states:
+ *
+ * <ul>
+ *   <li>{@link #removedServers}: the meta group must admit its name again.
+ *   <li>{@link #replacedByStandIn}: it is a member, and a stand-in runs under its name.
+ *   <li>{@link #stoppedMembers}: it is a member, and nothing runs under its name.
+ *   <li>{@link #healthyMembers}: it is a reachable member, so nothing happens to it.
+ * </ul>
+ */
 public final class Readmission {
-    private final PlanningContext facts;
-    public final List<ServerName> servers;
-    public final boolean keepStores;
-    public final ReturningServers coming;
-    /** Servers that are not members, or whose JetStream was switched off. */
-    public final NavigableSet<ServerName> out = new TreeSet<>();
-    /** The follower to restart; null when its absence would cost a quorum. */
-    public final @Nullable ServerName follower;
+    private final PlanningContext context;
+    private final List<ServerName> requestedServers;
+    private final boolean keepsStores;
+    private final SortedSet<ServerName> removedServers = new TreeSet<>();
+    private final ReturningServers returningServers;
+    private final @Nullable ServerName followerToRestart;
 
-    /**
-     * Creates a readmission.
-     *
-     * @param withGuests whether the reserves that stood in for them are removed
-     */
-    public Readmission(PlanningContext facts, List<ServerName> servers, boolean keepStores, boolean withGuests) {
-        this.facts = facts;
-        this.servers = servers.stream().distinct().sorted().toList();
-        this.keepStores = keepStores;
-        List<ServerName> standIns =
-                facts.standIns().stream().filter(this.servers::contains).toList();
-        this.servers.stream()
-                .filter(n -> !standIns.contains(n))
-                .filter(n -> !facts.metaMembers.contains(n)
-                        || facts.snapshot
-                                .server(n)
-                                .filter(s -> s.jetstream() == ServerState.JetStream.DISABLED)
-                                .isPresent())
-                .forEach(out::add);
-        List<ServerModel> starts =
-                this.servers.stream().flatMap(n -> facts.model(n).stream()).toList();
-        // a stand-in has other tags than the server that takes its place
-        coming = new ReturningServers(
-                starts, List.of(), standIns, new TreeSet<>(), withGuests ? facts.temporaryVoters() : List.of());
-        follower = choose();
+    private Readmission(PlanningContext context, Scenario.Readmit request, List<ServerName> arbitersToRemove) {
+        this.context = context;
+        requestedServers = request.servers().stream().distinct().sorted().toList();
+        keepsStores = request.keepStores();
+        List<ServerName> standIns = context.runningStandIns().stream()
+                .filter(requestedServers::contains)
+                .toList();
+        requestedServers.stream()
+                .filter(server -> !standIns.contains(server) && isRemoved(server))
+                .forEach(removedServers::add);
+        List<ServerModel> models = requestedServers.stream()
+                .flatMap(server -> context.model(server).stream())
+                .toList();
+        // The stand-ins are stopped but not removed, and their tags do not count, so they are listed as former names.
+        returningServers = new ReturningServers(models, List.of(), standIns, new TreeSet<>(), arbitersToRemove);
+        followerToRestart = chooseFollower();
     }
 
-    /** Servers that are members already, and need no readmission. */
-    public List<ServerName> well() {
-        return servers.stream()
-                .filter(n -> !out.contains(n) && !coming.former().contains(n) && facts.isReachable(n))
+    /** Readmits single servers. Arbiters stay. */
+    public static Readmission ofServers(PlanningContext context, Scenario.Readmit request) {
+        return new Readmission(context, request, List.of());
+    }
+
+    /** Readmits the site with empty stores, and removes the arbiters that voted in its place. */
+    public static Readmission ofSite(PlanningContext context) {
+        var request = new Scenario.Readmit(context.declaredVotersInSite(), /* keepStores= */ false);
+        return new Readmission(context, request, context.temporaryVoters());
+    }
+
+    /** A server that is removed while it runs disables its JetStream. */
+    private boolean isRemoved(ServerName server) {
+        return !context.metaMembers().contains(server) || (context.isRunning(server) && isJetStreamDisabled(server));
+    }
+
+    private boolean isJetStreamDisabled(ServerName server) {
+        return context.snapshot().server(server).orElseThrow().jetstream() == ServerState.JetStream.DISABLED;
+    }
+
+    public List<ServerName> requestedServers() {
+        return requestedServers;
+    }
+
+    /** Returns whether removed servers start with their old stores instead of empty ones. */
+    public boolean keepsStores() {
+        return keepsStores;
+    }
+
+    public ReturningServers returningServers() {
+        return returningServers;
+    }
+
+    /** Returns the requested servers that are not members, or whose JetStream is disabled. */
+    public SortedSet<ServerName> removedServers() {
+        return Collections.unmodifiableSortedSet(removedServers);
+    }
+
+    public boolean needsAdmission() {
+        return !removedServers.isEmpty();
+    }
+
+    public List<ServerModel> replacedByStandIn() {
+        return returningServers.servers().stream()
+                .filter(model -> returningServers.formerNames().contains(model.name()))
                 .toList();
     }
 
-    /** The servers that do not answer, and are not to. */
-    public List<ServerName> silent() {
-        return servers.stream()
-                .filter(n -> !facts.runs(n)
-                        && (out.contains(n) || ServerModel.names(vacant()).contains(n)))
+    public List<ServerModel> stoppedMembers() {
+        return returningServers.servers().stream()
+                .filter(model -> !removedServers.contains(model.name()) && !context.isRunning(model.name()))
                 .toList();
     }
 
-    /** Servers in whose place a stand-in runs. */
-    public List<ServerModel> swapped() {
-        return coming.starts().stream()
-                .filter(m -> coming.former().contains(m.name()))
+    public List<ServerName> healthyMembers() {
+        return requestedServers.stream()
+                .filter(server -> !removedServers.contains(server)
+                        && !returningServers.formerNames().contains(server)
+                        && context.isReachable(server))
                 .toList();
     }
 
-    /** Servers that are members although neither they nor stand-ins answer. */
-    public List<ServerModel> vacant() {
-        return coming.starts().stream()
-                .filter(m -> !out.contains(m.name()) && !facts.runs(m.name()))
+    /** Returns the requested servers that do not run, and must not run before the plan starts them. */
+    public List<ServerName> stoppedServers() {
+        List<ServerName> stoppedMembers = ServerModel.names(stoppedMembers());
+        return requestedServers.stream()
+                .filter(server -> !context.isRunning(server)
+                        && (removedServers.contains(server) || stoppedMembers.contains(server)))
                 .toList();
     }
 
-    /** Returns whether such members come empty: stand-ins show that the others went on without the site. */
-    public boolean vacantComeEmpty() {
-        return !coming.former().isEmpty();
+    /** Returns whether members start empty: a running stand-in shows that the cluster failed over without their data. */
+    public boolean membersStartEmpty() {
+        return !returningServers.formerNames().isEmpty();
     }
 
-    /** Returns whether a server runs and must be stopped, so that it can be started properly. */
-    public boolean stopped(ServerName name) {
-        return facts.runs(name) && !stays(name);
+    /** Returns the removed servers that run and must be stopped, so that they can be started with the right store. */
+    public List<ServerName> serversToStop() {
+        return removedServers.stream()
+                .filter(server -> context.isRunning(server) && !isAwaitingAdmission(server))
+                .toList();
     }
 
-    /** Returns whether a server runs with the store that it is to keep, and only waits to be admitted. */
-    public boolean stays(ServerName name) {
-        return keepStores && facts.isReachable(name);
+    /** Returns whether a removed server already runs with the store that it keeps, so that it needs no restart. */
+    public boolean isAwaitingAdmission(ServerName server) {
+        return keepsStores && context.isReachable(server);
     }
 
-    /** Returns whether the servers forget removed names after five minutes. */
-    public boolean expires() {
-        return ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(facts.version);
+    /** Returns whether this version forgets a removed name after five minutes, even without a restart. */
+    public boolean removedNamesExpire() {
+        return ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(context.version());
     }
 
-    /** Streams that stop while a server is restarted, since they have one or two replicas. */
-    public List<String> interrupted(ServerName name) {
-        return facts.streamNames(
-                f -> f.stream().on(name) && f.stream().members().size() <= 2);
+    /** Returns the follower to restart and make leader; null if restarting any follower would cost a quorum. */
+    public @Nullable ServerName followerToRestart() {
+        return followerToRestart;
     }
 
-    private @Nullable ServerName choose() {
-        int members = facts.countVotes(facts.reachableMembers()) + vacant().size(); // which start first
-        if (members - 1 < Quorum.of(facts.snapshot.meta().size())) {
+    /** Returns the streams with one or two peers that are unavailable while a server restarts. */
+    public List<String> streamsInterruptedBy(ServerName server) {
+        return context.streamNames(
+                stream -> stream.state().on(server) && stream.state().members().size() <= 2);
+    }
+
+    /** Chooses the follower whose restart loses the fewest messages, then interrupts the fewest streams. */
+    private @Nullable ServerName chooseFollower() {
+        // Stopped members count, because the plan starts them before the restart.
+        int votes = context.countVotes(context.reachableMembers())
+                + stoppedMembers().size();
+        if (votes - 1 < Quorum.of(context.snapshot().meta().size())) {
             return null;
         }
-        return facts.reachableMembers().stream()
-                .filter(n -> !n.equals(facts.leader()) && !out.contains(n))
-                .filter(n -> !facts.standIns().contains(n) && safe(n))
-                .min(Comparator.comparing(this::forgotten)
-                        .thenComparing(n -> interrupted(n).size())
-                        .thenComparing(
-                                n -> facts.streamNames(f -> f.stream().on(n)).size())
-                        .thenComparing(Comparator.naturalOrder()))
+        Comparator<ServerName> leastDisruptiveFirst = Comparator.comparing(this::countMessagesOnlyInMemory)
+                .thenComparing(server -> streamsInterruptedBy(server).size())
+                .thenComparing(server ->
+                        context.streams(stream -> stream.state().on(server)).count())
+                .thenComparing(Comparator.naturalOrder());
+        return context.reachableMembers().stream()
+                .filter(server -> !server.equals(context.metaLeader()) && !removedServers.contains(server))
+                .filter(server -> !context.runningStandIns().contains(server) && canRestartSafely(server))
+                .min(leastDisruptiveFirst)
                 .orElse(null);
     }
 
-    /** The number of messages that only this server holds, in memory. */
-    private long forgotten(ServerName name) {
-        return facts.snapshot.streams().stream()
-                .flatMap(s -> s.onlyInMemory().stream())
-                .filter(c -> c.server().equals(name))
+    private long countMessagesOnlyInMemory(ServerName server) {
+        return context.snapshot().streams().stream()
+                .flatMap(stream -> stream.onlyInMemory().stream())
+                .filter(replica -> replica.server().equals(server))
                 .mapToLong(StreamState.Copy::messages)
                 .sum();
     }
 
-    /** Returns whether the server can be away for a moment, as far as streams that have a leader are concerned. */
-    private boolean safe(ServerName name) {
-        return facts.snapshot.streams().stream()
-                .filter(s -> s.on(name) && s.now().leader() != null)
-                .allMatch(s -> new MajorityWithout(name).keeps(facts.snapshot, s));
+    /** Returns whether every stream that has a leader and a replica on the server keeps its majority without it. */
+    private boolean canRestartSafely(ServerName server) {
+        return context.snapshot().streams().stream()
+                .filter(stream -> stream.on(server) && stream.now().leader() != null)
+                .allMatch(stream -> new MajorityWithout(server).keeps(context.snapshot(), stream));
     }
 }

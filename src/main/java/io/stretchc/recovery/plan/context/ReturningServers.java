@@ -4,140 +4,159 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.language.topology.Site;
 import io.stretchc.recovery.plan.PlanningContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that come back to a site, and those that were there in their place.
+ * The servers that rejoin the cluster in a failback, and the standbys that voted in their place.
  *
- * @param starts the servers of the site that are to run: the originals, or their replacements
- * @param unmade the servers of the site for which there is no replacement
- * @param former the names of the site under which nothing but a stand-in may answer
- * @param standIns the empty servers that answer under former names
- * @param guests the arbiters that answer
+ * @param servers the servers that must run in the end: the originals, or their replacements
+ * @param withoutReplacement the servers of the site for which the topology declares no unused replacement
+ * @param formerNames the names under which no process other than a stand-in may run now
+ * @param standIns the running stand-ins that the plan removes
+ * @param arbiters the running arbiters that the plan removes
  */
 public record ReturningServers(
-        List<ServerModel> starts,
-        List<ServerName> unmade,
-        List<ServerName> former,
+        List<ServerModel> servers,
+        List<ServerName> withoutReplacement,
+        List<ServerName> formerNames,
         SortedSet<ServerName> standIns,
-        List<ServerName> guests) {
-    /** Nobody comes back. */
+        List<ServerName> arbiters) {
     public static final ReturningServers NONE =
-            new ReturningServers(List.of(), List.of(), List.of(), new TreeSet<>(), List.of());
+            new ReturningServers(List.of(), List.of(), List.of(), Collections.emptySortedSet(), List.of());
 
-    /** Chooses new names: a removed name is not admitted again, so each server takes the next name that was never a member. */
-    public static ReturningServers replaced(PlanningContext facts) {
-        var starts = new ArrayList<ServerModel>();
-        var unmade = new ArrayList<ServerName>();
-        var former = new TreeSet<ServerName>();
-        SortedSet<ServerName> standIns = facts.standIns();
-        for (ServerSpec spec : specs(facts)) {
-            ServerModel model = replacement(facts, spec, standIns);
-            if (model == null) {
-                unmade.add(spec.currentName());
+    private static final int NO_GENERATION = -1;
+
+    /**
+     * The site rejoins under new names, because the meta group does not admit a removed name. Each server takes its next
+     * unused generation: {@code us_1} becomes {@code us_1.1}, and then {@code us_1.2}.
+     */
+    public static ReturningServers underNewNames(PlanningContext context) {
+        var replacements = new ArrayList<ServerModel>();
+        var withoutReplacement = new ArrayList<ServerName>();
+        var formerNames = new TreeSet<ServerName>();
+        for (ServerSpec spec : votersOfSite(context)) {
+            Optional<ServerModel> replacement = findReplacement(context, spec);
+            if (replacement.isEmpty()) {
+                withoutReplacement.add(spec.currentName());
                 continue;
             }
-            starts.add(model);
-            for (int g = 0; !spec.nameIn(g).equals(model.name()); g++) {
-                former.add(spec.nameIn(g));
+            replacements.add(replacement.get());
+            for (int generation = 0;
+                    !spec.nameIn(generation).equals(replacement.get().name());
+                    generation++) {
+                formerNames.add(spec.nameIn(generation));
             }
         }
-        return new ReturningServers(starts, unmade, List.copyOf(former), standIns, facts.runningGuests());
+        return new ReturningServers(
+                replacements,
+                withoutReplacement,
+                List.copyOf(formerNames),
+                context.runningStandIns(),
+                context.runningArbiters());
     }
 
-    /** Takes the servers under their own names, with their data. */
-    public static ReturningServers originals(PlanningContext facts) {
-        List<ServerModel> starts = facts.declaredVotersInSite().stream()
-                .flatMap(n -> facts.model(n).stream())
+    /** The site rejoins under its own names, with its data. */
+    public static ReturningServers underOwnNames(PlanningContext context) {
+        List<ServerModel> originals = context.declaredVotersInSite().stream()
+                .flatMap(server -> context.model(server).stream())
                 .toList();
-        return new ReturningServers(starts, List.of(), List.of(), facts.standIns(), facts.runningGuests());
+        return new ReturningServers(
+                originals, List.of(), List.of(), context.runningStandIns(), context.runningArbiters());
     }
 
-    private static List<ServerSpec> specs(PlanningContext facts) {
-        List<ServerName> voters = facts.declaredVotersInSite();
-        return facts.topology.sites().stream()
-                .filter(s -> s.name().equals(facts.site()))
-                .flatMap((Site s) -> s.servers().stream())
-                .filter(s -> voters.contains(s.currentName()))
+    private static List<ServerSpec> votersOfSite(PlanningContext context) {
+        List<ServerName> voters = context.declaredVotersInSite();
+        return context.topology().sites().stream()
+                .filter(site -> site.name().equals(context.site()))
+                .flatMap(site -> site.servers().stream())
+                .filter(spec -> voters.contains(spec.currentName()))
                 .toList();
     }
 
-    /** The replacement that runs already, else the first in reserve; the server that the topology calls current only if that is a new name. */
-    private static @Nullable ServerModel replacement(
-            PlanningContext facts, ServerSpec spec, SortedSet<ServerName> standIns) {
-        List<ServerModel> named = facts.cluster()
+    /**
+     * Returns the replacement that already runs, or else the first one that is not a member. The generation that the
+     * topology calls current is the last choice, and generation 0 never qualifies.
+     */
+    private static Optional<ServerModel> findReplacement(PlanningContext context, ServerSpec spec) {
+        List<ServerModel> generations = context.cluster()
                 .all()
-                .filter(m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT)
-                .filter(m -> generation(m.name(), spec) >= Math.max(1, spec.generation()))
-                .sorted(Comparator.comparing(m -> generation(m.name(), spec)))
+                .filter(model -> model.role() == Role.SERVER || model.role() == Role.REPLACEMENT)
+                .filter(model -> generationOf(model.name(), spec) >= Math.max(1, spec.generation()))
+                .sorted(Comparator.comparing(model -> generationOf(model.name(), spec)))
                 .toList();
-        return named.stream()
-                .filter(m -> facts.isReachable(m.name()) && !standIns.contains(m.name()))
-                .findFirst()
-                .orElseGet(() -> named.stream()
-                        .filter(m -> !facts.metaMembers.contains(m.name()))
-                        .min(Comparator.comparing(m -> m.role() != Role.REPLACEMENT))
-                        .orElse(null));
+        Set<ServerName> standIns = context.runningStandIns();
+        Optional<ServerModel> running = generations.stream()
+                .filter(model -> context.isReachable(model.name()) && !standIns.contains(model.name()))
+                .findFirst();
+        return running.or(() -> generations.stream()
+                .filter(model -> !context.metaMembers().contains(model.name()))
+                .min(Comparator.comparing(model -> model.role() != Role.REPLACEMENT)));
     }
 
-    /** The generation of the server that the name stands for; -1 if it is not a name of it. */
-    private static int generation(ServerName name, ServerSpec spec) {
+    private static int generationOf(ServerName name, ServerSpec spec) {
         if (name.equals(spec.name())) {
             return 0;
         }
         String prefix = spec.name().text() + ".";
-        String number = name.text().startsWith(prefix) ? name.text().substring(prefix.length()) : "";
-        return number.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(number) : -1;
-    }
-
-    /** Returns whether the site was never given up, and all its servers answer. */
-    public boolean neverGone(PlanningContext facts) {
-        List<ServerName> own = facts.declaredVotersInSite();
-        return facts.leader() != null
-                && standIns.isEmpty()
-                && own.stream().allMatch(n -> former.contains(n) || unmade.contains(n))
-                && facts.reachableMembers().containsAll(own);
+        String suffix = name.text().startsWith(prefix) ? name.text().substring(prefix.length()) : "";
+        return suffix.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(suffix) : NO_GENERATION;
     }
 
     public List<ServerName> names() {
-        return ServerModel.names(starts);
+        return ServerModel.names(servers);
     }
 
-    /** Servers that can hold streams when all is done, with their tags. */
-    public SortedMap<ServerName, List<String>> natives(PlanningContext facts) {
-        var natives = new TreeMap<ServerName, List<String>>();
-        facts.reachableServers.forEach((name, state) -> {
-            boolean member = !facts.membersKnown || facts.metaMembers.contains(name);
-            if (member && !guests.contains(name) && !standIns.contains(name) && !former.contains(name)) {
-                natives.put(name, state.tags());
-            }
-        });
-        starts.forEach(m -> natives.putIfAbsent(m.name(), m.tags()));
-        return natives;
+    /** Returns the returning and the former names. A failback expects that they may be unreachable. */
+    public List<ServerName> currentAndFormerNames() {
+        return Lists.concat(names(), formerNames);
     }
 
-    /** Former names that are members although nobody answers under them, as after a stand-in was stopped. Other stand-ins show that the site was given up. */
-    public List<ServerName> vacant(PlanningContext facts) {
-        return standIns.isEmpty()
-                ? List.of()
-                : facts.filterUnreachable(facts.metaMembersInSite()).stream()
-                        .filter(former::contains)
-                        .toList();
+    /** Returns whether the site was never declared lost: all its servers are reachable members under their old names. */
+    public boolean isSiteIntact(PlanningContext context) {
+        List<ServerName> voters = context.declaredVotersInSite();
+        return context.hasMetaLeader()
+                && standIns.isEmpty()
+                && voters.stream()
+                        .allMatch(server -> formerNames.contains(server) || withoutReplacement.contains(server))
+                && context.reachableMembers().containsAll(voters);
     }
 
-    /** Members that are to be removed: arbiters and stand-ins. */
-    public List<ServerName> leaving() {
-        var leaving = new TreeSet<ServerName>(standIns);
-        leaving.addAll(guests);
-        return List.copyOf(leaving);
+    /** Returns the servers that can hold streams after the failback, with their tags. */
+    public SortedMap<ServerName, List<String>> finalHostTags(PlanningContext context) {
+        SortedMap<ServerName, List<String>> hosts = context.reachableMemberTags();
+        hosts.keySet()
+                .removeIf(server ->
+                        arbiters.contains(server) || standIns.contains(server) || formerNames.contains(server));
+        servers.forEach(model -> hosts.putIfAbsent(model.name(), model.tags()));
+        return hosts;
+    }
+
+    /**
+     * Returns the former names that are still members but unreachable, provided that other stand-ins run. Those show that
+     * the site was declared lost, so these must be stand-ins that were stopped.
+     */
+    public List<ServerName> stoppedStandIns(PlanningContext context) {
+        if (standIns.isEmpty()) {
+            return List.of();
+        }
+        return context.filterUnreachable(context.metaMembersInSite()).stream()
+                .filter(formerNames::contains)
+                .toList();
+    }
+
+    /** Returns the arbiters and stand-ins that voted while the site was down, in the order in which to remove them. */
+    public List<ServerName> temporaryServers(PlanningContext context) {
+        var running = new TreeSet<ServerName>(standIns);
+        running.addAll(arbiters);
+        return Lists.concat(stoppedStandIns(context), running);
     }
 }

@@ -1,12 +1,11 @@
 package io.stretchc.recovery.plan.failback;
 
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanningContext;
@@ -15,10 +14,11 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
 import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.recovery.plan.context.ReturningServers;
-import io.stretchc.recovery.plan.failover.TemporaryTagAllocator;
+import io.stretchc.recovery.plan.context.TagLists;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,190 +30,288 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Plans how streams that are on a fallback or on lent tags come home. First the lent tags are given back, which moves no stream,
- * so that none of those that then move can be given to a server that only was lent its tags. A stream that cannot have all its
- * replicas at home yet stays where it is safe, and its servers keep the tags.
+ * Plans how streams move back to their declared placement, their <i>home</i>, and how temporary tags are removed. A
+ * stream that cannot have all its replicas at home yet stays where it is, and its servers keep their temporary tags.
+ *
+ * <ol>
+ *   <li>Check that the survivors are reachable.
+ *   <li>Remove the temporary tags. That moves no stream, and comes first so that no later move can choose a server
+ *       that matches only by such a tag.
+ *   <li>Move each stream home, or off the servers that no longer match its tags.
+ *   <li>Unless the plan only undoes a fallback: wait for lagging replicas, and resume stalled mirrors and sources.
+ *   <li>Move leaders to their preferred sites, and verify the cluster.
+ * </ol>
  */
 public final class HomePlanner extends AbstractScenarioPlanner {
-    private static final Duration STOPPED = Duration.ofMinutes(1);
+    /** A copying stream normally contacts its origin again within 19 s (2.10.27 to 2.15.3). */
+    private static final Duration STALLED_COPY_THRESHOLD = Duration.ofMinutes(1);
 
-    private final List<StreamAssessment> fates;
-    /** Whether all streams and leaders come home that are elsewhere, not only those that fell back. */
-    private final boolean all;
+    private static final int MAX_REFUSALS = 5;
 
-    private final SortedMap<ServerName, List<String>> lent = new TreeMap<>();
+    private enum Scope {
+        /** All streams and leaders that are not at home. */
+        EVERYTHING,
+        /** Only what a fallback may have changed. */
+        UNDO_FALLBACK
+    }
+
+    private final Scope scope;
+    private final List<StreamAssessment> selectedStreams;
+    private final SortedMap<ServerName, List<String>> temporaryTags;
     private final Map<StreamAssessment, Goal> goals = new LinkedHashMap<>();
-    private final List<String> stay = new ArrayList<>();
+    private final SortedSet<ServerName> serversKeepingTags = new TreeSet<>();
 
-    /** Finds lent tags: tags that a server runs with, that the topology does not give it, and that a placement asks for. */
-    public HomePlanner(PlanningContext facts, Scenario scenario, List<StreamAssessment> fates, boolean all) {
-        super(facts, scenario, ReturningServers.NONE, new TreeMap<>());
-        this.fates = fates;
-        this.all = all;
-        List<String> placed = facts.topology.placements().stream()
-                .flatMap(p -> Tag.folded(p.tags()).stream())
+    /** One sentence for each stream that cannot move home yet. */
+    private final List<String> obstacles = new ArrayList<>();
+
+    private HomePlanner(
+            PlanningContext context, Scenario scenario, Scope scope, List<StreamAssessment> selectedStreams) {
+        super(context, scenario, hostTagsWithoutTemporaryTags(context));
+        this.scope = scope;
+        this.selectedStreams = selectedStreams;
+        temporaryTags = findTemporaryTags(context);
+    }
+
+    public static HomePlanner forAllStreams(PlanningContext context, Scenario.Home scenario) {
+        return new HomePlanner(context, scenario, Scope.EVERYTHING, context.streams());
+    }
+
+    public static HomePlanner undoingFallback(PlanningContext context, Scenario.Fallback scenario) {
+        return new HomePlanner(context, scenario, Scope.UNDO_FALLBACK, context.streams(scenario.streams()));
+    }
+
+    /** A tag is temporary if a server runs with it, the topology does not give it that tag, and a placement uses it. */
+    private static SortedMap<ServerName, List<String>> findTemporaryTags(PlanningContext context) {
+        List<String> placementTags = context.topology().placements().stream()
+                .flatMap(placement -> Tag.folded(placement.tags()).stream())
                 .toList();
-        for (ServerName name : facts.survivors) {
-            List<String> has = facts.tagsOf(name);
-            List<String> own = facts.model(name).map(ServerModel::tags).orElse(has);
-            List<String> beyond = TemporaryTagAllocator.lacking(own, has).stream()
-                    .filter(placed::contains)
+        var temporaryTags = new TreeMap<ServerName, List<String>>();
+        for (ServerName server : context.survivors()) {
+            List<String> running = context.tagsOf(server);
+            List<String> declared = context.model(server).map(ServerModel::tags).orElse(running);
+            List<String> temporary = TagLists.missing(declared, running).stream()
+                    .filter(placementTags::contains)
                     .toList();
-            if (!beyond.isEmpty()) {
-                lent.put(name, beyond);
+            if (!temporary.isEmpty()) {
+                temporaryTags.put(server, temporary);
             }
-            natives.put(name, beyond.isEmpty() ? has : own);
         }
+        return temporaryTags;
+    }
+
+    private static SortedMap<ServerName, List<String>> hostTagsWithoutTemporaryTags(PlanningContext context) {
+        SortedMap<ServerName, List<String>> hosts = context.hostTags();
+        for (ServerName server : findTemporaryTags(context).keySet()) {
+            hosts.put(server, context.model(server).orElseThrow().tags());
+        }
+        return hosts;
     }
 
     @Override
-    public PlanResult way() {
-        fates.forEach(this::decide);
-        SortedSet<ServerName> keep = keep();
-        List<ServerName> back = Lists.without(lent.keySet(), keep);
-        if (goals.isEmpty() && back.isEmpty() && !stay.isEmpty() && !all) {
-            return new PlanResult.Refused(stay.stream()
-                    .limit(5)
-                    .map(s -> new Refusal(Reason.NOT_BACK, s, "Start the servers of its placement, then plan again."))
-                    .toList());
+    protected void decide() {
+        selectedStreams.forEach(this::decideGoal);
+        resolveConflictsWithKeptTags();
+        if (scope == Scope.UNDO_FALLBACK
+                && goals.isEmpty()
+                && serversLosingTags().isEmpty()) {
+            obstacles.stream()
+                    .limit(MAX_REFUSALS)
+                    .forEach(obstacle -> findings.addRefusal(new Refusal(
+                            Reason.NOT_BACK, obstacle, "Start the servers of its placement, then plan again.")));
         }
-        steps.census(facts.survivors);
-        back.forEach(this::giveBack);
-        goals.forEach(change::bring);
-        if (all) {
-            await(
-                    fates.stream().filter(f -> !steps.about(f) && f.isBehind() && !f.isDegraded() && leaderAway(f)),
-                    "Its leader can come home only when the replicas there are current.");
-            stalled();
-        }
-        warnings.addAll(stay);
-        Optional<String> homeless = homes.homeless(all ? fates : List.of());
-        homeless.ifPresent(warnings::add);
-        keep.forEach(s -> warn("""
-                `%s` keeps %s, which it was lent: streams that stay there need these tags.""", s, lent.get(s)));
-        String nothing = !stay.isEmpty()
-                ? "Nothing can come home now. " + few(stay)
-                : !all
-                        ? "No stream is on a fallback of its placement, and no tag is lent."
-                        : (homeless.isEmpty() ? "Every stream" : "Every declared stream")
-                                + " and every leader is at home, and no tag is lent.";
-        return end(
-                all,
-                "The meta group has a leader, " + Messages.of(String.valueOf(facts.leader()))
-                        + ", and every stream that comes home has a majority, so these are ordinary moves.",
-                nothing + homeless.map(h -> " " + h).orElse(""));
     }
 
-    /** Streams that get nothing from an origin that has a leader. Those that the plan moves or leads elsewhere ask it anyway. */
-    private void stalled() {
-        var copies = new LinkedHashMap<StreamState, List<String>>();
-        for (StreamAssessment fate : fates) {
-            List<StreamState> unheard = facts.snapshot.unheard(fate.stream());
-            if (fate.stream().members().size() != 1) {
-                unheard.forEach(
-                        o -> copies.computeIfAbsent(o, x -> new ArrayList<>()).add(fate.name()));
-            } else if (!unheard.isEmpty() && !steps.about(fate) && stopped(fate)) {
-                change.copyAnew(fate);
-            }
-        }
-        copies.forEach(steps::resumeCopying);
-    }
-
-    /** Returns whether a stream of one replica does not ask again by itself, as others do within 19 s (2.10.27 to 2.15.3). */
-    private static boolean stopped(StreamAssessment fate) {
-        return fate.stream().now().origins().stream()
-                .flatMap(o -> Stream.ofNullable(o.heard()))
-                .anyMatch(h -> h.compareTo(STOPPED) >= 0);
-    }
-
-    private void decide(StreamAssessment fate) {
-        List<String> has = fate.tags();
-        Optional<Placement> declared = facts.declaredStreams.of(fate.stream()).flatMap(homes::placement);
-        List<String> home = homes.home(fate).orElse(has);
-        boolean away = !Tag.same(has, home)
-                && (all
-                        || declared.isEmpty()
-                        || homes.fallbacks(declared.get()).stream().anyMatch(p -> Tag.same(p.tags(), has)));
-        List<ServerName> off = away ? List.of() : homes.leaving(homes.among(fate.peers()), has);
-        if (!away && off.isEmpty()) {
+    private void decideGoal(StreamAssessment stream) {
+        boolean changesPlacement = needsOtherPlacement(stream);
+        List<ServerName> peersToLeave = changesPlacement
+                ? List.of()
+                : placements.peersOutside(placements.filterHosts(stream.peers()), stream.tags());
+        if (!changesPlacement && peersToLeave.isEmpty()) {
             return;
         }
-        List<String> tags = away ? home : has;
-        List<ServerName> places = homes.candidates(tags);
-        int others = Lists.without(places, fate.peers()).size();
-        if (fate.hasNoSurvivor() || fate.minority()) {
-            stays(fate, "most of its replicas do not answer");
-        } else if (away ? places.size() < fate.replicas() : others < off.size()) {
-            stays(
-                    fate,
-                    "its placement %s has %s servers that answer for %s replicas",
-                    tags,
-                    places.size(),
-                    fate.replicas());
-        } else if (homes.shunned(tags)) {
-            stays(fate, "a server of its placement %s does not answer, but could be given a replica", tags);
-        } else if (!away && fate.isDegraded()) {
-            stays(fate, "not all of its replicas answer");
+        List<String> tags = changesPlacement ? placements.homeTags(stream) : stream.tags();
+        List<ServerName> candidates = placements.candidates(tags);
+        boolean lacksServers = changesPlacement
+                ? candidates.size() < stream.replicas()
+                : Lists.without(candidates, stream.peers()).size() < peersToLeave.size();
+        if (!stream.hasQuorum()) {
+            addObstacle(stream, "most of its replicas do not answer");
+        } else if (lacksServers) {
+            addObstacle(
+                    stream,
+                    Messages.text(
+                            "its placement %s has %s servers that answer for %s replicas",
+                            tags, candidates.size(), stream.replicas()));
+        } else if (placements.matchesUnavailableServer(tags)) {
+            addObstacle(
+                    stream,
+                    Messages.text("a server of its placement %s does not answer, but could be given a replica", tags));
+        } else if (!changesPlacement && stream.isDegraded()) {
+            addObstacle(stream, "not all of its replicas answer");
         } else {
-            String why = away ? "It goes home to its placement" : "It is on " + Messages.all(off) + " without its tags";
-            goals.put(fate, new Goal(tags, fate.replicas(), off, Messages.text("""
-                    %s, and has a quorum, so this is an ordinary move of %s bytes for each replica.""", why, fate.bytes())));
+            String cause = changesPlacement
+                    ? "It goes home to its placement"
+                    : "It is on " + Messages.all(peersToLeave) + " without its tags";
+            String reason = Messages.text(
+                    "%s, and has a quorum, so this is an ordinary move of %s bytes for each replica.",
+                    cause, stream.bytes());
+            goals.put(stream, new Goal(tags, stream.replicas(), peersToLeave, reason));
         }
     }
 
-    @FormatMethod
-    private void stays(StreamAssessment fate, @FormatString String why, @Nullable Object... values) {
-        stay.add("The " + fate.label() + " is not at home, and stays where it is: " + Messages.text(why, values) + ".");
+    /** Undoing a fallback leaves a stream alone whose declared placement has no fallback with its current tags. */
+    private boolean needsOtherPlacement(StreamAssessment stream) {
+        if (Tag.same(stream.tags(), placements.homeTags(stream))) {
+            return false;
+        }
+        Optional<Placement> declared = context.declarationOf(stream).flatMap(placements::findPlacement);
+        return scope == Scope.EVERYTHING
+                || declared.isEmpty()
+                || placements.fallbacksOf(declared.get()).stream()
+                        .anyMatch(fallback -> Tag.same(fallback.tags(), stream.tags()));
+    }
+
+    private void addObstacle(StreamAssessment stream, String cause) {
+        obstacles.add("The " + stream.label() + " is not at home, and stays where it is: " + cause + ".");
     }
 
     /**
-     * The servers that keep their lent tags, since a stream that stays needs them. Another stream stays, too, if it would not leave
-     * such a server, or leave another one for it.
+     * A server keeps its temporary tags while a stream that stays depends on them. That can block the move of another
+     * stream, which then stays too and may pin further servers, so this repeats until nothing changes.
      */
-    private SortedSet<ServerName> keep() {
-        while (true) {
-            var keep = new TreeSet<ServerName>();
-            facts.streams(f -> !goals.containsKey(f))
-                    .forEach(f -> lent.keySet().stream()
-                            .filter(n -> f.peers().contains(n) && onLoan(n, f.tags()))
-                            .forEach(keep::add));
-            Optional<StreamAssessment> stuck = goals.entrySet().stream()
-                    .filter(e -> keep.stream()
-                            .filter(n -> onLoan(n, e.getValue().tags()))
-                            .anyMatch(n -> e.getValue().off().isEmpty()
-                                    ? e.getKey().peers().contains(n)
-                                    : !e.getValue().off().equals(List.of(n))))
-                    .map(Map.Entry::getKey)
-                    .findFirst();
-            if (stuck.isEmpty()) {
-                return keep;
-            }
-            goals.remove(stuck.get());
-            stays(stuck.get(), "it could be given to a server that still has lent tags: %s", keep);
+    private void resolveConflictsWithKeptTags() {
+        context.streams(stream -> !goals.containsKey(stream)).forEach(this::keepTagsFor);
+        Optional<StreamAssessment> blocked = findBlockedStream();
+        while (blocked.isPresent()) {
+            StreamAssessment stream = blocked.get();
+            goals.remove(stream);
+            addObstacle(
+                    stream,
+                    Messages.text("it could be given to a server that still has lent tags: %s", serversKeepingTags));
+            keepTagsFor(stream);
+            blocked = findBlockedStream();
         }
     }
 
-    /** Returns whether a server has tags only because they were lent. */
-    private boolean onLoan(ServerName server, List<String> tags) {
-        return Tag.matches(facts.tagsOf(server), tags) && !Tag.matches(natives.getOrDefault(server, List.of()), tags);
+    private void keepTagsFor(StreamAssessment stayingStream) {
+        for (ServerName peer : stayingStream.peers()) {
+            if (temporaryTags.containsKey(peer) && matchesOnlyByTemporaryTags(peer, stayingStream.tags())) {
+                serversKeepingTags.add(peer);
+            }
+        }
     }
 
-    private void giveBack(ServerName server) {
-        ServerModel model = facts.model(server).orElseThrow();
-        steps.retag(model, model.tags(), "lend it them again: `stretchc plan fallback`")
-                .because("It gives back " + Messages.all(lent.getOrDefault(server, List.of()))
+    private Optional<StreamAssessment> findBlockedStream() {
+        return goals.entrySet().stream()
+                .filter(entry -> serversKeepingTags.stream()
+                        .anyMatch(server -> canEndUpOn(server, entry.getKey(), entry.getValue())))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Returns whether a stream would stay on a server that keeps its temporary tags, or could be given that server. */
+    private boolean canEndUpOn(ServerName server, StreamAssessment stream, Goal goal) {
+        if (!matchesOnlyByTemporaryTags(server, goal.tags())) {
+            return false;
+        }
+        return goal.peersToLeave().isEmpty()
+                ? stream.peers().contains(server)
+                : !goal.peersToLeave().equals(List.of(server));
+    }
+
+    private boolean matchesOnlyByTemporaryTags(ServerName server, List<String> tags) {
+        return Tag.matches(context.tagsOf(server), tags) && !Tag.matches(placements.tagsOf(server), tags);
+    }
+
+    private List<ServerName> serversLosingTags() {
+        return Lists.without(temporaryTags.keySet(), serversKeepingTags);
+    }
+
+    @Override
+    protected PlanResult buildSteps() {
+        steps.cluster().addPreflightCheck(context.survivors());
+        serversLosingTags().forEach(this::removeTemporaryTags);
+        goals.forEach(moves::moveToGoal);
+        Optional<String> unknownHomes = Optional.empty();
+        if (scope == Scope.EVERYTHING) {
+            awaitStreams(
+                    selectedStreams.stream().filter(this::mustCatchUpBeforeLeaderMove),
+                    "Its leader can come home only when the replicas there are current.");
+            resumeStalledCopies();
+            unknownHomes = PlacementWarnings.describeUnknownHomes(context, placements, selectedStreams);
+        }
+
+        obstacles.forEach(findings::addWarning);
+        unknownHomes.ifPresent(findings::addWarning);
+        for (ServerName server : serversKeepingTags) {
+            findings.warn(
+                    "`%s` keeps %s, which it was lent: streams that stay there need these tags.",
+                    server, temporaryTags.get(server));
+        }
+        String strategy = "The meta group has a leader, " + Messages.of(String.valueOf(context.metaLeader()))
+                + ", and every stream that comes home has a majority, so these are ordinary moves.";
+        LeaderScope leaders = scope == Scope.EVERYTHING ? LeaderScope.ALL : LeaderScope.INVOLVED_STREAMS;
+        return finishWithLeadersAndVerification(leaders, strategy, explainNothingToDo(unknownHomes));
+    }
+
+    private void removeTemporaryTags(ServerName server) {
+        ServerModel model = context.model(server).orElseThrow();
+        steps.servers()
+                .retag(model, model.tags(), "lend it them again: `stretchc plan fallback`")
+                .addWithReason("It gives back " + Messages.all(temporaryTags.getOrDefault(server, List.of()))
                         + ". Its configuration is the compiled one again. No stream moves by that.");
     }
 
-    private boolean leaderAway(StreamAssessment fate) {
-        ServerName leads = fate.leader();
-        return leads != null
-                && homes.placement(fate.stream())
-                        .map(Placement::preferredSite)
-                        .filter(s -> !facts.homeSiteOf(leads).equals(s.text()))
-                        .isPresent();
+    private boolean mustCatchUpBeforeLeaderMove(StreamAssessment stream) {
+        return !steps.projected().isInvolved(stream)
+                && stream.isBehind()
+                && !stream.isDegraded()
+                && isLedOutsidePreferredSite(stream);
+    }
+
+    private boolean isLedOutsidePreferredSite(StreamAssessment stream) {
+        ServerName leader = stream.leader();
+        Optional<SiteName> preferredSite =
+                placements.findPlacement(stream.state()).map(Placement::preferredSite);
+        return leader != null
+                && preferredSite.isPresent()
+                && !context.homeSiteOf(leader).equals(preferredSite.get().text());
+    }
+
+    /** Resumes mirrors and sourcing streams that receive nothing although their origin has a leader. */
+    private void resumeStalledCopies() {
+        var copyingStreamsByOrigin = new LinkedHashMap<StreamId, List<String>>();
+        for (StreamAssessment stream : selectedStreams) {
+            List<StreamState> lostOrigins = context.snapshot().unheard(stream.state());
+            if (stream.state().members().size() != 1) {
+                lostOrigins.forEach(origin -> copyingStreamsByOrigin
+                        .computeIfAbsent(StreamId.of(origin), id -> new ArrayList<>())
+                        .add(stream.name()));
+            } else if (!lostOrigins.isEmpty() && !steps.projected().isInvolved(stream) && hasStoppedRetrying(stream)) {
+                // A stream that the plan moves gets a new leader anyway, which contacts the origin.
+                moves.resumeStalledSingleReplica(stream);
+            }
+        }
+        copyingStreamsByOrigin.forEach(steps.streams()::addResumeStalledCopies);
+    }
+
+    private static boolean hasStoppedRetrying(StreamAssessment stream) {
+        return stream.state().now().origins().stream()
+                .flatMap(origin -> Stream.ofNullable(origin.heard()))
+                .anyMatch(sinceLastContact -> sinceLastContact.compareTo(STALLED_COPY_THRESHOLD) >= 0);
+    }
+
+    private String explainNothingToDo(Optional<String> unknownHomes) {
+        String remark = unknownHomes.map(warning -> " " + warning).orElse("");
+        if (!obstacles.isEmpty()) {
+            return "Nothing can come home now. " + summarize(obstacles) + remark;
+        }
+        if (scope == Scope.UNDO_FALLBACK) {
+            return "No stream is on a fallback of its placement, and no tag is lent.";
+        }
+        String streams = unknownHomes.isEmpty() ? "Every stream" : "Every declared stream";
+        return streams + " and every leader is at home, and no tag is lent." + remark;
     }
 }

@@ -7,6 +7,9 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
+import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.Readmission;
 import io.stretchc.recovery.steps.Condition;
@@ -16,7 +19,6 @@ import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.recovery.steps.MetaCondition.MetaLed;
 import io.stretchc.recovery.steps.MetaCondition.MetaSaved;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaMember;
-import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ServerCondition.Answering;
 import io.stretchc.recovery.steps.ServerCondition.Silent;
 import io.stretchc.recovery.steps.ServerCondition.SwitchedOff;
@@ -26,175 +28,216 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Plans how removed members become members again, under their own names. Every member remembers removed names in its memory, up to 2.10.27 and 2.11.1 for good, later for five minutes, but only the leader's memory counts. So a follower is restarted and made leader, and the names are admitted at once (2.10.27, 2.11.17, 2.12.15, 2.15.1). Proof is that the leader lists them: a server that is refused still runs and shows the leader, but counts for nothing.
+ * Plans how removed servers become members again under their own names. {@link Readmission} classifies them.
+ *
+ * <p>Every member keeps removed names in memory: indefinitely up to 2.10.27 and 2.11.1, later for five minutes. Only
+ * the leader's memory counts, so a restarted follower that becomes leader admits the names at once (2.10.27, 2.11.17,
+ * 2.12.15, 2.15.1). The only proof is the leader's list of members: a refused server still runs and shows the leader.
+ *
+ * <ol>
+ *   <li>Check which servers are reachable.
+ *   <li>Move streams that only stand-ins hold to survivors, because the originals come back empty.
+ *   <li>Start the members that are stopped, which adds votes for the following steps.
+ *   <li>Replace the stand-ins with their originals one at a time. Both are the same peer, so no admission is needed.
+ *   <li>Stop removed servers that run, restart a follower and make it leader, and start the removed servers.
+ *   <li>Move the streams home and remove the arbiters (see {@link StreamFailbackPlanner}).
+ * </ol>
  */
 public final class ReadmitPlanner extends StreamFailbackPlanner {
-    private final Readmission back;
+    private final Readmission readmission;
 
-    public ReadmitPlanner(PlanningContext facts, Scenario scenario, Readmission back) {
-        super(facts, scenario, back.coming, true);
-        this.back = back;
+    public ReadmitPlanner(PlanningContext context, Scenario scenario, Readmission readmission) {
+        super(context, scenario, readmission.returningServers());
+        this.readmission = readmission;
     }
 
     @Override
-    public PlanResult way() {
-        List<ServerName> counted = natives.keySet().stream()
-                .filter(n -> facts.isReachable(n) && !back.out.contains(n))
-                .toList();
-        steps.census(List.of(), back.silent(), counted);
-        shelter();
-        swaps();
-        if (!back.out.isEmpty()) {
-            admission(counted);
-        }
-        return comeHome(
-                "Only the leader's own list proves the admission. No stream moves before all servers that can hold one are"
-                        + " current members.",
-                strategy(),
-                Messages.all(back.servers, " is a current member", " are current members")
-                        + " of the meta group, and streams and leaders are at home.");
+    protected boolean stopsStandInsFirst() {
+        return true;
     }
 
-    /** Starts members that are away, then replaces stand-ins by their originals, one after another: both are the same member. */
-    private void swaps() {
-        for (ServerModel model : back.vacant()) {
-            takesPlace(model);
+    @Override
+    protected PlanResult buildSteps() {
+        List<ServerName> currentMembers =
+                Lists.without(context.filterReachable(finalHosts()), readmission.removedServers());
+        steps.cluster().addPreflightCheck(currentMembers, readmission.stoppedServers());
+        moveStreamsOffStandIns();
+        readmission.stoppedMembers().forEach(this::startMember);
+        readmission.replacedByStandIn().forEach(this::replaceStandIn);
+        if (readmission.needsAdmission()) {
+            admitRemovedServers(currentMembers);
         }
-        for (ServerModel model : back.swapped()) {
-            ServerName name = model.name();
-            List<ServerName> others = Lists.without(natives.keySet(), List.of(name));
-            steps.moveMetaLeader(facts.preferredLeaders(others), "lead-meta-off-" + name)
-                    .because("A server that is stopped must not lead.");
-            var before = new ArrayList<Condition>(
-                    List.of(new MetaLed(), new Answering(others), new MetaCurrent(others), new MajorityWithout(name)));
-            before.addAll(saved(others));
-            steps.stopForNow(name, Role.STAND_IN, before)
-                    .because(
-                            "It stands in for a server of the same name, and two processes of one name must not run at the same time. The member stays.");
-            takesPlace(model);
-        }
+        String awaitMembersReason =
+                "Only the leader's own list proves the admission. No stream moves before all servers that can hold one"
+                        + " are current members.";
+        String nothingToDoReason =
+                Messages.all(readmission.requestedServers(), " is a current member", " are current members")
+                        + " of the meta group, and streams and leaders are at home.";
+        return finishFailback(awaitMembersReason, describeStrategy(), nothingToDoReason);
     }
 
-    private void takesPlace(ServerModel model) {
-        boolean blank = back.vacantComeEmpty();
-        steps.start(
-                        model,
-                        blank,
-                        List.of(new MetaLed(), new Silent(List.of(model.name()))),
-                        true,
-                        blank ? Risk.IRREVERSIBLE : Risk.SAFE)
-                .because(
-                        blank
-                                ? "Its name was never removed, so it is admitted at once. It comes empty, since the others went on"
-                                        + " without it, and gets its data from them."
-                                : "It is still a member, so it starts with its store, and gets from the others what it missed.");
-        swapped(model.name());
+    private void replaceStandIn(ServerModel original) {
+        ServerName name = original.name();
+        List<ServerName> others = Lists.without(finalHosts(), List.of(name));
+        steps.cluster()
+                .moveMetaLeader(context.preferredLeaders(others), "lead-meta-off-" + name)
+                .addWithReason("A server that is stopped must not lead.");
+        steps.servers()
+                .stopTemporarily(name, Role.STAND_IN)
+                .requires(new MetaLed(), new Answering(others), new MetaCurrent(others), new MajorityWithout(name))
+                .requires(conditionsForEmptyStart(others))
+                .addWithReason(
+                        "It stands in for a server of the same name, and two processes of one name must not run at"
+                                + " the same time. The member stays.");
+        startMember(original);
     }
 
-    private void admission(List<ServerName> counted) {
-        List<ServerName> running = back.out.stream().filter(back::stopped).toList();
-        for (ServerName name : running) {
-            steps.stopForNow(
-                            name,
-                            Role.SERVER,
-                            List.of(facts.isMetaMember(name) ? new SwitchedOff(name) : new NotMetaMember(name)))
-                    .because("It was refused, or removed while it ran. It must start again, with the right store.");
+    /** Starts a server whose name is still a member, and waits until it has its replicas. */
+    private void startMember(ServerModel server) {
+        ServerName name = server.name();
+        Store store = readmission.membersStartEmpty() ? Store.EMPTY : Store.KEPT;
+        StepDraft start = steps.servers()
+                .start(server, store, Readiness.CURRENT_MEMBER)
+                .requires(new MetaLed(), new Silent(List.of(name)));
+        if (store == Store.EMPTY) {
+            start.irreversible()
+                    .addWithReason(
+                            "Its name was never removed, so it is admitted at once. It comes empty, since the others"
+                                    + " went on without it, and gets its data from them.");
+        } else {
+            start.addWithReason(
+                    "It is still a member, so it starts with its store, and gets from the others what it missed.");
         }
-        ServerName follower = back.follower;
-        List<Condition> before = new ArrayList<>();
-        before.add(new MetaLed());
+        String reason = "No other server is stopped before " + Messages.of(name) + " has the messages of the stream.";
+        awaitStreams(unmovedStreamsOn(name), reason);
+    }
+
+    private void admitRemovedServers(List<ServerName> currentMembers) {
+        for (ServerName server : readmission.serversToStop()) {
+            steps.servers()
+                    .stopTemporarily(server, Role.SERVER)
+                    .requires(context.isMetaMember(server) ? new SwitchedOff(server) : new NotMetaMember(server))
+                    .addWithReason(
+                            "It was refused, or removed while it ran. It must start again, with the right store.");
+        }
+        var leaderAdmits = new ArrayList<Condition>(List.of(new MetaLed()));
+        ServerName follower = readmission.followerToRestart();
         if (follower != null) {
-            steps.restart(
-                            follower,
-                            facts.snapshot.server(follower).orElseThrow().now().id(),
-                            facts.roleOf(follower),
-                            Lists.without(counted, List.of(follower)))
-                    .because("Every member remembers removed names in its memory"
-                            + (back.expires() ? ", for five minutes" : ", until it is restarted")
-                            + ", and a leader that remembers a name refuses it. Of the followers, this one has the fewest"
-                            + " streams; those of three replicas or more keep their majority meanwhile.");
-            steps.moveMetaLeader(List.of(follower), "lead-meta-" + follower)
-                    .because("Only the leader's memory counts, and this server has forgotten the removal.");
-            before.add(new MetaLeaderAmong(List.of(follower)));
+            restartAndMakeLeader(follower, currentMembers);
+            leaderAdmits.add(new MetaLeaderAmong(List.of(follower)));
         }
-        if (!back.keepStores) {
-            before.addAll(saved(counted));
-        }
-        for (ServerModel model : back.coming.starts()) {
-            if (back.out.contains(model.name()) && !back.stays(model.name())) {
-                admit(model, before);
-                before.removeAll(saved(counted)); // what follows are admissions, which no stream depends on
+        // Only the first start needs these conditions: the later log entries are admissions, which no stream depends
+        // on.
+        List<Condition> beforeFirstStart =
+                readmission.keepsStores() ? List.of() : conditionsForEmptyStart(currentMembers);
+        for (ServerModel server : returningServers.servers()) {
+            if (readmission.removedServers().contains(server.name())
+                    && !readmission.isAwaitingAdmission(server.name())) {
+                startRemovedServer(server, Lists.concat(leaderAdmits, beforeFirstStart));
+                beforeFirstStart = List.of();
             }
         }
     }
 
+    private void restartAndMakeLeader(ServerName follower, List<ServerName> currentMembers) {
+        String duration = readmission.removedNamesExpire() ? "for five minutes" : "until it is restarted";
+        steps.servers()
+                .restart(follower, Lists.without(currentMembers, List.of(follower)))
+                .addWithReason("Every member remembers removed names in its memory, " + duration
+                        + ", and a leader that remembers a name refuses it. Of the followers, this one has the fewest"
+                        + " streams; those of three replicas or more keep their majority meanwhile.");
+        steps.cluster()
+                .moveMetaLeader(List.of(follower), "lead-meta-" + follower)
+                .addWithReason("Only the leader's memory counts, and this server has forgotten the removal.");
+    }
+
     /**
-     * What must hold before a member comes empty: a decision that it gets from the log is new to it, and it would elect the
-     * leader of a stream with other empty members (2.12.15). Up to 2.11 empty members always do.
+     * The members must have snapshotted the meta log before one starts empty. It would otherwise replay the creation of a
+     * stream as new, and elect its leader with other empty peers (2.12.15). Up to 2.11, empty peers do that in any case.
      */
-    private List<Condition> saved(List<ServerName> members) {
-        return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(facts.version)
+    private List<Condition> conditionsForEmptyStart(List<ServerName> members) {
+        return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())
                 ? List.of(new MetaSaved(members))
                 : List.of();
     }
 
-    private void admit(ServerModel model, List<Condition> before) {
-        boolean blank = !back.keepStores;
-        steps.start(model, blank, before, true, blank ? Risk.IRREVERSIBLE : Risk.SAFE)
-                .because((blank
-                                ? "Its store is emptied: the others went on without it, so its data would be reset anyway,"
-                                        + " and with an old store it would vote for a state that is long gone."
-                                : "It keeps its store, as requested; what the others decided meanwhile replaces its data.")
-                        + (back.follower == null
-                                ? " It is admitted five minutes after its removal at the latest."
-                                : ""));
+    private void startRemovedServer(ServerModel server, List<Condition> preconditions) {
+        String delay = readmission.followerToRestart() == null
+                ? " It is admitted five minutes after its removal at the latest."
+                : "";
+        if (readmission.keepsStores()) {
+            steps.servers()
+                    .start(server, Store.KEPT, Readiness.CURRENT_MEMBER)
+                    .requires(preconditions)
+                    .addWithReason(
+                            "It keeps its store, as requested; what the others decided meanwhile replaces its data."
+                                    + delay);
+        } else {
+            steps.servers()
+                    .start(server, Store.EMPTY, Readiness.CURRENT_MEMBER)
+                    .requires(preconditions)
+                    .irreversible()
+                    .addWithReason(
+                            "Its store is emptied: the others went on without it, so its data would be reset anyway,"
+                                    + " and with an old store it would vote for a state that is long gone." + delay);
+        }
     }
 
-    private String strategy() {
-        if (back.out.isEmpty() && back.swapped().isEmpty()) {
-            return "All of these servers are current members already, so none is stopped or emptied; it only remains that"
-                    + " streams and leaders come home.";
+    private String describeStrategy() {
+        if (!readmission.needsAdmission() && readmission.replacedByStandIn().isEmpty()) {
+            return "All of these servers are current members already, so none is stopped or emptied; it only remains"
+                    + " that streams and leaders come home.";
         }
-        if (back.out.isEmpty()) {
-            return "Stand-ins are members under the names of the servers that come back. The servers replace them one at a time,"
-                    + " and no name needs to be admitted.";
+        if (!readmission.needsAdmission()) {
+            return "Stand-ins are members under the names of the servers that come back. The servers replace them one"
+                    + " at a time, and no name needs to be admitted.";
         }
-        if (back.follower == null) {
-            return "nats-server " + facts.version
+        ServerName follower = readmission.followerToRestart();
+        if (follower == null) {
+            return "nats-server " + context.version()
                     + " admits a removed name five minutes after its removal. A follower"
                     + " that is restarted and leads would admit it at once, but none can be restarted without costing the"
                     + " meta group or a stream its majority.";
         }
+        String duration = readmission.removedNamesExpire() ? "for five minutes" : "for good";
         return Messages.text("""
-                nats-server %s remembers removed names %s, in the memory of each member. One follower, `%s`, is restarted, becomes
-                leader, and admits them at once.""", facts.version, back.expires() ? "for five minutes" : "for good", back.follower);
+                    nats-server %s remembers removed names %s, in the memory of each member. One follower, `%s`, is restarted, becomes
+                    leader, and admits them at once.""", context.version(), duration, follower);
     }
 
     @Override
-    public void warnings() {
-        if (!back.out.isEmpty()) {
-            warnOf("""
+    protected void addScenarioWarnings() {
+        if (readmission.needsAdmission() && !readmission.healthyMembers().isEmpty()) {
+            findings.warn("""
                     %s [is a member|are members] of the meta group, and [answers|answer]: nothing changes for
-                    [it|them].""", back.well());
+                    [it|them].""", readmission.healthyMembers());
         }
-        if (!back.keepStores) {
-            var emptied = new TreeSet<>(back.out);
-            emptied.addAll(back.coming.former());
-            emptied.addAll(back.vacantComeEmpty() ? ServerModel.names(back.vacant()) : List.of());
-            oldDisks(emptied);
-            warnOf("""
-                    No server that answers has a copy of %s: the stores that are emptied may hold the last copy, and a stream that
-                    is still listed comes back EMPTY and accepts writes.""", gone);
-        } else if (!back.out.isEmpty()) {
-            warn("""
+        if (!readmission.keepsStores()) {
+            warnAboutEmptiedStores();
+        } else if (readmission.needsAdmission()) {
+            findings.warn("""
                     With their old stores, servers vote for what they knew before they were removed. If the others went on without
                     them, as after a recovery, empty stores are safer.""");
         }
-        if (back.follower != null && !back.interrupted(back.follower).isEmpty()) {
-            warn("""
+        ServerName follower = readmission.followerToRestart();
+        if (follower != null && !readmission.streamsInterruptedBy(follower).isEmpty()) {
+            findings.warn("""
                     While `%s` is restarted, %s [has|have] no majority elsewhere, and cannot be used for some
-                    seconds.""", back.follower, back.interrupted(back.follower));
+                    seconds.""", follower, readmission.streamsInterruptedBy(follower));
         }
-        super.warnings();
+    }
+
+    private void warnAboutEmptiedStores() {
+        var emptied = new TreeSet<>(readmission.removedServers());
+        emptied.addAll(returningServers.formerNames());
+        if (readmission.membersStartEmpty()) {
+            emptied.addAll(ServerModel.names(readmission.stoppedMembers()));
+        }
+        warnAboutOldStores(emptied);
+        if (!streamsWithoutSurvivor().isEmpty()) {
+            findings.warn("""
+                    No server that answers has a copy of %s: the stores that are emptied may hold the last copy, and a stream that
+                    is still listed comes back EMPTY and accepts writes.""", streamsWithoutSurvivor());
+        }
     }
 }

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan.failback;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanningContext;
@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
+import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.ReturningServers;
@@ -18,195 +19,251 @@ import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Plans the streams for when servers are back: each goes to its declared placement, off servers that leave, and is whole there. */
+/**
+ * The base of the plans in which servers rejoin without their streams. It decides how each stream gets back to its home
+ * and off the standbys. A subclass starts the servers, and then calls {@link #finishFailback} for the remaining steps:
+ *
+ * <ol>
+ *   <li>Wait until all final hosts are current members, because the meta leader places replicas only on those.
+ *   <li>Move and scale each stream to its home.
+ *   <li>Remove the stand-ins and arbiters, which no stream needs any more.
+ *   <li>Move leaders to their preferred sites, and verify the cluster.
+ * </ol>
+ */
 abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
-    /** Streams of which no answering server has a copy. */
-    final List<String> gone = new ArrayList<>();
+    protected final ReturningServers returningServers;
 
-    private final boolean readmits;
     private final Map<StreamAssessment, Goal> goals = new LinkedHashMap<>();
-    /** The placements from which streams come back that would not move otherwise. */
-    private final Map<StreamAssessment, List<String>> detours = new LinkedHashMap<>();
-    /** The placements to which streams move before stand-ins with their only copy are stopped. */
-    private final Map<StreamAssessment, List<String>> shelters = new LinkedHashMap<>();
 
-    private final List<String> stay = new ArrayList<>();
+    /** Streams that are at home but need other peers, with the tags to which they move in between. */
+    private final Map<StreamAssessment, List<String>> detours = new HashMap<>();
 
-    /**
-     * The streams of a cluster.
-     *
-     * @param readmits whether servers come back under their old names
-     */
-    StreamFailbackPlanner(PlanningContext facts, Scenario scenario, ReturningServers coming, boolean readmits) {
-        super(facts, scenario, coming, coming.natives(facts));
-        this.readmits = readmits;
+    /** Streams that only stand-ins hold, with the tags to which they move before those are stopped. */
+    private final Map<StreamAssessment, List<String>> interimPlacements = new LinkedHashMap<>();
+
+    private final List<String> streamsWithoutSurvivor = new ArrayList<>();
+    private final List<String> streamsWithTooSmallHome = new ArrayList<>();
+
+    StreamFailbackPlanner(PlanningContext context, Scenario scenario, ReturningServers returningServers) {
+        super(context, scenario, returningServers.finalHostTags(context));
+        this.returningServers = returningServers;
+    }
+
+    /** Returns whether stand-ins are stopped before the returning servers start, because they have the same names. */
+    protected abstract boolean stopsStandInsFirst();
+
+    /** Adds the subclass's warnings, which precede those about streams. */
+    protected abstract void addScenarioWarnings();
+
+    @Override
+    protected final List<ServerName> serversExpectedToBeDown() {
+        return returningServers.currentAndFormerNames();
     }
 
     @Override
-    public void decide() {
-        facts.streams().forEach(this::decide);
-        gone.addAll(unseen(false));
+    protected void decide() {
+        for (StreamAssessment stream : context.streams()) {
+            if (stream.hasNoSurvivor()) {
+                streamsWithoutSurvivor.add(stream.name());
+                findings.addLoss(LossReport.forPermanentLoss(stream));
+            } else if (stopsStandInsFirst() && isOnlyOnStandIns(stream)) {
+                decideInterimPlacement(stream);
+            } else {
+                decideGoal(stream);
+            }
+        }
+        for (StreamSpec missing : context.missingStreams()) {
+            streamsWithoutSurvivor.add(missing.name().text());
+            findings.addLoss(LossReport.forPermanentLoss(missing));
+        }
     }
 
-    private void decide(StreamAssessment fate) {
-        if (fate.hasNoSurvivor()) {
-            gone.add(fate.name());
-            losses.add(LossReport.entry(fate, false));
-            return;
-        }
-        List<String> tags = fate.tags();
-        List<String> home = homes.home(fate).orElse(tags);
-        if (readmits && onlyOnStandIns(fate)) {
-            Optional<List<String>> shelter = new PlacementSearch(facts).detour(tags, fate.replicas());
-            shelter.ifPresent(t -> shelters.put(fate, t));
-            refuse(shelter.isEmpty(), Reason.NOWHERE_TO_GO, """
+    /** A stream with three replicas is safe on stand-ins, because two are left while one is replaced. */
+    private boolean isOnlyOnStandIns(StreamAssessment stream) {
+        return stream.replicas() < 3
+                && stream.lastSequence() > 0
+                && context.runningStandIns().containsAll(stream.holders());
+    }
+
+    private void decideInterimPlacement(StreamAssessment stream) {
+        Optional<List<String>> interimTags =
+                PlacementSearch.amongSurvivors(context).findDetourTags(stream.tags(), stream.replicas());
+        if (interimTags.isEmpty()) {
+            findings.refuse(Reason.NOWHERE_TO_GO, """
                     Only stand-ins hold a copy of the %s, and the servers that take their place come empty. There is no other
                     placement from which it could come back.
 
                     Give the stream three replicas: `nats stream edit %s
-                    --replicas=3`.""", fate.label(), ShellWord.of(fate.name()));
-            goals.put(fate, new Goal(home, fate.replicas(), List.of(), "It goes back to its placement."));
+                    --replicas=3`.""", stream.label(), ShellWord.of(stream.name()));
             return;
         }
-        int places = homes.candidates(home).size();
-        boolean leaves = !natives.keySet().containsAll(fate.peers());
-        boolean stale = fate.stream().members().size() > fate.peers().size()
-                || fate.peers().stream().anyMatch(n -> !facts.isReachable(n) && !natives.containsKey(n));
-        if (places < fate.replicas() && (leaves || stale)) {
-            refuse(Reason.NOWHERE_TO_GO, """
+        interimPlacements.put(stream, interimTags.get());
+        goals.put(
+                stream,
+                new Goal(placements.homeTags(stream), stream.replicas(), List.of(), "It goes back to its placement."));
+    }
+
+    private void decideGoal(StreamAssessment stream) {
+        List<String> homeTags = placements.homeTags(stream);
+        int candidates = placements.candidates(homeTags).size();
+        boolean hasLeavingPeer = !finalHosts().containsAll(stream.peers());
+        boolean hasStalePeer =
+                stream.hasUnnamedPeer() || !finalHosts().containsAll(context.filterUnreachable(stream.peers()));
+        if (candidates < stream.replicas()) {
+            if (hasLeavingPeer || hasStalePeer) {
+                findings.refuse(Reason.NOWHERE_TO_GO, """
                     The %s has replicas on servers that leave, and its placement %s has %s servers for %s replicas when
                     the site is back.
 
-                    Give its placement enough servers, with distinct unique tags.""", fate.label(), home, places, fate.replicas());
-        } else if (places < fate.replicas()) {
-            stay.add(fate.name());
-        } else {
-            int all = homes.replicas(fate);
-            int replicas = places < all ? fate.replicas() : Math.max(all, fate.replicas());
-            String why = "It goes to its placement. It has a quorum, so this is an ordinary move.";
-            goals.put(fate, new Goal(home, replicas, List.of(), why));
-            if (Tag.same(tags, home) && replicas == fate.replicas() && (stale || (leaves && replicas == 1))) {
-                Optional<List<String>> aside = homes.detour(home, replicas);
-                aside.ifPresent(t -> detours.put(fate, t));
-                refuse(aside.isEmpty(), Reason.NOWHERE_TO_GO, """
-                        The %s has a replica on a server that leaves, and its placement is the declared one. There is no other
-                        placement from which it could come back.
-
-                        Declare a placement with at least %s servers.""", fate.label(), replicas);
+                    Give its placement enough servers, with distinct unique tags.""", stream.label(), homeTags, candidates, stream.replicas());
+            } else {
+                streamsWithTooSmallHome.add(stream.name());
             }
+            return;
+        }
+        // A failback scales a stream up if its home has the servers for that, but never down.
+        int homeReplicas = placements.homeReplicas(stream);
+        int replicas = candidates < homeReplicas ? stream.replicas() : Math.max(homeReplicas, stream.replicas());
+        goals.put(
+                stream,
+                new Goal(
+                        homeTags,
+                        replicas,
+                        List.of(),
+                        "It goes to its placement. It has a quorum, so this is an ordinary move."));
+
+        // Removing a standby replaces its replicas, but not a stale peer, and it would discard a single replica.
+        boolean isAlreadyAtGoal = Tag.same(stream.tags(), homeTags) && replicas == stream.replicas();
+        if (isAlreadyAtGoal && (hasStalePeer || (hasLeavingPeer && replicas == 1))) {
+            decideDetour(stream, homeTags);
         }
     }
 
-    /**
-     * Returns whether a stand-in has the only copy, which the server that takes its place would not have. Of three replicas,
-     * two are left while one is replaced.
-     */
-    private boolean onlyOnStandIns(StreamAssessment fate) {
-        return fate.replicas() < 3
-                && fate.lastSequence() > 0
-                && facts.standIns().containsAll(fate.holders());
+    private void decideDetour(StreamAssessment stream, List<String> homeTags) {
+        Optional<List<String>> detourTags = placements.findDetourTags(homeTags, stream.replicas());
+        if (detourTags.isPresent()) {
+            detours.put(stream, detourTags.get());
+        } else {
+            findings.refuse(Reason.NOWHERE_TO_GO, """
+                    The %s has a replica on a server that leaves, and its placement is the declared one. There is no other
+                    placement from which it could come back.
+
+                    Declare a placement with at least %s servers.""", stream.label(), stream.replicas());
+        }
     }
 
-    /** Moves streams to other servers before stand-ins with their only copy are stopped. */
-    void shelter() {
-        shelters.forEach((f, tags) ->
-                change.move(f, tags, "Only a stand-in has a copy, and the server that takes its place comes empty."));
+    protected final List<String> streamsWithoutSurvivor() {
+        return List.copyOf(streamsWithoutSurvivor);
+    }
+
+    /** Moves the streams that only stand-ins hold to survivors. Call it before any stand-in is stopped. */
+    protected final void moveStreamsOffStandIns() {
+        interimPlacements.forEach((stream, tags) -> moves.move(
+                stream, tags, "Only a stand-in has a copy, and the server that takes its place comes empty."));
     }
 
     /**
-     * Scales streams with missing members to those that they have, before any server joins: a server that joins then would get
-     * a replica whatever its tags are (2.10.27), and up to 2.14 none takes the missing place reliably, and the stream refuses
+     * Scales streams with too few peers to the peers that they have. Call it before any server joins, which would otherwise
+     * get a replica whatever its tags are (2.10.27). Up to 2.14, no server fills the gap reliably, and the stream refuses
      * to move (400/10124).
      */
-    void settle() {
-        goals.keySet().stream()
-                .filter(f -> f.peers().size() < f.replicas()
-                        && f.leader() != null
-                        && f.peers().stream().allMatch(n -> facts.isReachable(n) && natives.containsKey(n))
-                        && f.stream().members().size() == f.peers().size()
-                        && !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(facts.version))
-                .forEach(f -> change.scale(
-                        f,
-                        f.peers().size(),
-                        "It has " + f.peers().size() + " of " + f.replicas()
-                                + " replicas. As long as it lacks some, it can neither move nor get them back."));
-    }
-
-    /** Says where messages may be that the loss took from the others, before servers start without them. */
-    void oldDisks(Collection<ServerName> servers) {
-        warnOf(
-                """
-                The old disks may hold messages that nobody else has: those that were acknowledged last before the loss. Keep them,
-                or copy these stores before anything empties them: %s. `stretchc salvage` reads messages out of such a
-                copy.""",
-                servers.stream()
-                        .flatMap(n -> facts.model(n).stream())
-                        .filter(ServerModel::declared)
-                        .map(m -> m.host() + ":" + m.storeDir())
-                        .toList());
-    }
-
-    /** Brings the streams home and waits for them. */
-    void streams() {
-        goals.forEach((f, goal) -> {
-            List<String> aside = detours.get(f);
-            if (aside != null) {
-                change.detour(f, aside, "It has a replica on a server that leaves.");
-            } else if (shelters.containsKey(f)) {
-                change.move(f, goal.tags(), goal.why());
-            } else {
-                change.bring(f, goal);
-            }
-            if (f.isBehind() && !steps.changes(f)) {
-                steps.awaitStream(f)
-                        .because("A replica is missing or behind. A server of its placement that joins takes the"
-                                + " missing replica.");
-            }
-        });
-    }
-
-    /** What follows when the servers are started, with the reason to wait for them. */
-    PlanResult comeHome(String members, String strategy, String why) {
-        steps.awaitMembers(natives.keySet()).because(members);
-        streams();
-        farewell();
-        warnings();
-        return end(true, strategy, why);
-    }
-
-    /** Waits for streams with a replica on a stand-in, whose removal gives them another one on a server that joined before. */
-    @Override
-    public void removed(ServerName standIn) {
-        waits(
-                standIn,
-                List.of(standIn),
-                "The removal gives it a replica on a server of its placement. No other server leaves before it is whole.");
-    }
-
-    /** Waits for streams with a replica on a stand-in whose place the original has taken. */
-    void swapped(ServerName name) {
-        waits(
-                name,
-                List.of(),
-                "No other server is stopped before " + Messages.of(name) + " has the messages of the stream.");
-    }
-
-    private void waits(ServerName member, List<ServerName> off, String why) {
-        facts.streams(f -> !f.hasNoSurvivor() && f.peers().contains(member) && !steps.changes(f))
-                .forEach(f -> steps.awaitStream(f, off, 0).because(why));
-    }
-
-    /** Warns about the streams that the plan does not change. */
-    public void warnings() {
-        if (facts.hasSite()) {
-            homes.homeless(facts.streams(f -> !f.hasNoSurvivor()).toList()).ifPresent(warnings::add);
+    protected final void scaleIncompleteStreamsToTheirPeers() {
+        if (ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())) {
+            return;
         }
-        warnOf("The placement of %s has too few servers, even with the site back: they stay where they are.", stay);
-        gone(gone);
+        for (StreamAssessment stream : goals.keySet()) {
+            List<ServerName> peers = stream.peers();
+            boolean allPeersStay = !stream.hasUnnamedPeer()
+                    && peers.stream()
+                            .allMatch(peer ->
+                                    context.isReachable(peer) && finalHosts().contains(peer));
+            if (peers.size() < stream.replicas() && stream.leader() != null && allPeersStay) {
+                moves.scale(
+                        stream,
+                        peers.size(),
+                        "It has " + peers.size() + " of " + stream.replicas()
+                                + " replicas. As long as it lacks some, it can neither move nor get them back.");
+            }
+        }
+    }
+
+    /** Adds the steps that the class comment lists, after those that start the returning servers. */
+    protected final PlanResult finishFailback(String awaitMembersReason, String strategy, String nothingToDoReason) {
+        steps.cluster().awaitCurrentMembers(finalHosts()).addWithReason(awaitMembersReason);
+        goals.forEach(this::moveHome);
+        removeServers(returningServers.temporaryServers(context), this::awaitStreamsAfterRemoval);
+        addScenarioWarnings();
+        addStreamWarnings();
+        return finishWithLeadersAndVerification(LeaderScope.ALL, strategy, nothingToDoReason);
+    }
+
+    private void moveHome(StreamAssessment stream, Goal goal) {
+        List<String> detourTags = detours.get(stream);
+        if (detourTags != null) {
+            moves.moveAwayAndBack(stream, detourTags, "It has a replica on a server that leaves.");
+        } else if (interimPlacements.containsKey(stream)) {
+            moves.move(stream, goal.tags(), goal.reason());
+        } else {
+            moves.moveToGoal(stream, goal);
+        }
+        if (stream.isBehind() && !steps.projected().hasNewPeers(stream)) {
+            steps.streams()
+                    .awaitReplication(stream)
+                    .addWithReason("A replica is missing or behind. A server of its placement that joins takes the"
+                            + " missing replica.");
+        }
+    }
+
+    private void awaitStreamsAfterRemoval(ServerName removed) {
+        unmovedStreamsOn(removed)
+                .forEach(stream -> steps.streams()
+                        .awaitReplication(stream, List.of(removed))
+                        .addWithReason(
+                                "The removal gives it a replica on a server of its placement. No other server leaves before"
+                                        + " it is whole."));
+    }
+
+    /** Returns the streams that have a server as a peer and that no step so far gives other peers. */
+    protected final Stream<StreamAssessment> unmovedStreamsOn(ServerName server) {
+        return context.streams(stream -> !stream.hasNoSurvivor()
+                && stream.peers().contains(server)
+                && !steps.projected().hasNewPeers(stream));
+    }
+
+    /** Warns that the old stores of these servers may hold the last acknowledged messages. */
+    protected final void warnAboutOldStores(Collection<ServerName> servers) {
+        List<String> stores = servers.stream()
+                .flatMap(server -> context.model(server).stream())
+                .filter(ServerModel::declared)
+                .map(model -> model.host() + ":" + model.storeDir())
+                .toList();
+        if (!stores.isEmpty()) {
+            findings.warn("""
+                    The old disks may hold messages that nobody else has: those that were acknowledged last before the loss. Keep them,
+                    or copy these stores before anything empties them: %s. `stretchc salvage` reads messages out of such a
+                    copy.""", stores);
+        }
+    }
+
+    private void addStreamWarnings() {
+        if (context.hasSite()) {
+            List<StreamAssessment> surviving =
+                    context.streams(stream -> !stream.hasNoSurvivor()).toList();
+            PlacementWarnings.describeUnknownHomes(context, placements, surviving)
+                    .ifPresent(findings::addWarning);
+        }
+        if (!streamsWithTooSmallHome.isEmpty()) {
+            findings.warn(
+                    "The placement of %s has too few servers, even with the site back: they stay where they are.",
+                    streamsWithTooSmallHome);
+        }
+        warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);
     }
 }

@@ -1,7 +1,5 @@
 package io.stretchc.recovery.plan.failover;
 
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
@@ -9,216 +7,274 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.StreamAssessment;
-import io.stretchc.recovery.plan.builder.StreamMoves;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses for each stream: a server that has its tags already, one that is lent the tags, the next fallback, or to wait. Safety comes first: a majority is alive, unique tags differ, no fewer sites than before, and no silent server can be chosen. Then comes the choice that moves the fewest replicas.
+ * Makes the {@link FallbackDecision} for each degraded stream. An option must be safe: the stream has a quorum, unique
+ * tags stay distinct, it ends up in no fewer sites, and the meta leader cannot choose an unreachable server. Among the
+ * safe options, the one that copies the fewest replicas wins:
+ *
+ * <ol>
+ *   <li>Replace the dead peers with servers that already have the stream's tags.
+ *   <li>Replace them with servers of a fallback that get those tags temporarily, unless 3 copies fewer replicas.
+ *   <li>Move the stream to the first fallback of its placement that can hold all of it.
+ *   <li>Wait.
+ * </ol>
  */
-record FallbackChoice(PlanningContext facts, PlacementSearch homes, TemporaryTagAllocator lending, SiteSpread spread) {
-    /**
-     * The decision about a stream with silent servers.
-     *
-     * @param dead the members that are replaced, each by a server with the stream's tags
-     * @param before the number of sites with replicas before that
-     * @param why the reason, as a sentence
-     * @param steps adds what is done; null if the stream stays as it is until its servers are back
-     */
-    record Falling(
-            StreamAssessment fate,
-            List<ServerName> dead,
-            int before,
-            String why,
-            @Nullable Consumer<StreamMoves> steps) {}
+final class FallbackChoice {
+    private final PlanningContext context;
+    private final PlacementSearch placements;
+    private final TemporaryTagAllocator temporaryTags;
+    private final SiteSpread spread;
 
-    /** Decides for the streams with silent members; the others are not in the result. */
-    List<Falling> of(List<StreamAssessment> fates) {
-        var all = new ArrayList<>(fates.stream()
+    FallbackChoice(PlanningContext context, PlacementSearch placements, TemporaryTagAllocator temporaryTags) {
+        this.context = context;
+        this.placements = placements;
+        this.temporaryTags = temporaryTags;
+        spread = new SiteSpread(context);
+    }
+
+    /** Returns a decision for each of the streams that is degraded, and allocates the temporary tags that they need. */
+    List<FallbackDecision> decideAll(List<StreamAssessment> streams) {
+        List<FallbackDecision> tentative = streams.stream()
                 .filter(StreamAssessment::isDegraded)
                 .map(this::decide)
-                .toList());
-        all.replaceAll(this::heldAgainstAllThatIsLent);
-        var used = new TreeSet<ServerName>();
-        all.stream()
-                .filter(f -> !f.dead().isEmpty())
-                .forEach(f -> used.addAll(lending.candidates(f.fate().tags(), live(f.fate()), f.dead())));
-        lending.keep(used);
-        return all;
-    }
-
-    private List<ServerName> live(StreamAssessment fate) {
-        return fate.peers().stream().filter(facts::isReachable).toList();
-    }
-
-    private Falling decide(StreamAssessment fate) {
-        List<ServerName> members = fate.peers();
-        List<ServerName> dead = facts.filterUnreachable(members);
-        List<ServerName> live = live(fate);
-        if (dead.isEmpty() && !fate.hasNoSurvivor() && fate.leader() != null) {
-            return missing(fate, members);
+                .toList();
+        var decisions = new ArrayList<FallbackDecision>();
+        var possibleSuccessors = new TreeSet<ServerName>();
+        for (FallbackDecision decision : tentative) {
+            if (decision instanceof FallbackDecision.ReplacePeers replacement
+                    && !replacement.deadPeers().isEmpty()) {
+                // A server that got temporary tags for a later stream is now a candidate for this one too.
+                StreamAssessment stream = replacement.stream();
+                List<ServerName> candidates = findSuccessors(stream);
+                if (!keepsSites(stream, candidates)) {
+                    decisions.add(waitBecause(stream, Messages.text("""
+                    %s It could be given a server that is lent tags for other streams, and would then be in fewer sites. Plan
+                    for this stream alone when those are done.""", describeLiveReplicas(stream))));
+                    continue;
+                }
+                possibleSuccessors.addAll(candidates);
+            }
+            decisions.add(decision);
         }
-        if (fate.hasNoSurvivor() || fate.minority()) {
-            return waits(fate, """
+        temporaryTags.retainOnly(possibleSuccessors);
+        return decisions;
+    }
+
+    private FallbackDecision decide(StreamAssessment stream) {
+        List<ServerName> deadPeers = deadPeers(stream);
+        if (deadPeers.isEmpty() && !stream.hasNoSurvivor() && stream.leader() != null) {
+            return decideForMissingPeers(stream);
+        }
+        if (!stream.hasQuorum()) {
+            return waitBecause(stream, Messages.text("""
                     %s of %s replicas are alive, which is no majority: new replicas would discard what was acknowledged
                     without them. Start %s again[| (one is enough)]. If [it is|they are] gone for good, `stretchc plan
-                    --lost` brings the stream back.""", live.size(), fate.groupSize(), dead);
+                    --lost` brings the stream back.""", livePeers(stream).size(), stream.groupSize(), deadPeers));
         }
-        if (members.size() < fate.stream().members().size()) {
-            return waits(fate, "it has a member with an unknown name. Remove it with `stretchc plan purge`.");
+        if (stream.hasUnnamedPeer()) {
+            return waitBecause(stream, "it has a member with an unknown name. Remove it with `stretchc plan purge`.");
         }
-        Placement from = homes.placement(fate.stream()).orElse(null);
-        int before = spread.sites(members);
-        // The meta leader could still give these a replica: it calls them offline 150 s to 240 s after a SIGKILL. The
-        // server that leaves is not among them.
-        List<ServerName> silent = facts.cluster().voters().stream()
-                .filter(v -> !facts.isReachable(v.name()) && Tag.matches(v.tags(), fate.tags()))
-                .map(ServerModel::name)
-                .filter(n -> dead.size() > 1 || !dead.contains(n))
-                .filter(n -> facts.snapshot.meta().members().stream()
-                        .anyMatch(m -> n.equals(m.name()) && !m.now().offline()))
-                .toList();
-        if (silent.isEmpty()) {
-            List<ServerName> own = lending.candidates(fate.tags(), live, dead);
-            if (own.size() >= dead.size() && spread.fewest(live, own, dead.size()) >= before) {
-                return remapped(
-                        fate, dead, before, own, "which " + (own.size() == 1 ? "has" : "have") + " its tags already");
+        List<ServerName> deadCandidates = findDeadCandidates(stream);
+        List<ServerName> successors = findSuccessors(stream);
+        if (deadCandidates.isEmpty() && successors.size() >= deadPeers.size() && keepsSites(stream, successors)) {
+            return replaceDeadPeers(
+                    stream, successors, "which " + (successors.size() == 1 ? "has" : "have") + " its tags already");
+        }
+        Optional<Placement> placement = placements.findPlacement(stream.state());
+        Optional<Placement> fallback = placement.flatMap(current -> findFallback(stream, current));
+        if (placement.isPresent() && deadCandidates.isEmpty()) {
+            Optional<FallbackDecision> withTemporaryTags = tryTemporaryTags(stream, placement.get(), fallback);
+            if (withTemporaryTags.isPresent()) {
+                return withTemporaryTags.get();
             }
         }
-        List<ServerName> lenders =
-                from == null || !silent.isEmpty() ? List.of() : lenders(fate, from, live, dead, before);
-        Optional<Placement> next = from == null ? Optional.empty() : next(fate, from, before);
-        int moved = next.map(p -> fate.replicas() - kept(fate, p)).orElse(Integer.MAX_VALUE);
-        if (!lenders.isEmpty() && dead.size() <= moved) {
-            lenders.forEach(s -> lending.lend(s, fate.tags()));
-            return remapped(
-                    fate,
-                    dead,
-                    before,
-                    lenders,
-                    "of the fallback " + Messages.of(lending.through(lenders.get(0), Objects.requireNonNull(from)))
-                            + ", which " + (lenders.size() == 1 ? "is" : "are") + " lent its tags"
-                            + next.map(p -> "; at " + Messages.all(p.tags()) + " " + moved + " replicas would move")
-                                    .orElse(""));
-        }
-        if (next.isPresent()) {
-            String why = Messages.text("""
+        if (fallback.isPresent()) {
+            int movedReplicas = countMovedReplicas(stream, fallback.get());
+            String reason = Messages.text(
+                    """
                     %s Its fallback `%s` has enough servers for all of it, in no fewer sites than now: %s of its replicas
                     move, %s bytes each. No spare server can be lent its
-                    tags.""", alive(fate), next.get().name(), moved, fate.bytes());
-            return new Falling(
-                    fate, List.of(), 0, why, c -> c.move(fate, next.get().tags(), why));
+                    tags.""", describeLiveReplicas(stream), fallback.get().name(), movedReplicas, stream.bytes());
+            return new FallbackDecision.MoveToFallback(stream, fallback.get().tags(), reason);
         }
-        return waits(fate, "%s %s", alive(fate), none(fate, from, silent));
+        return waitBecause(
+                stream, describeLiveReplicas(stream) + " " + explainNoOption(stream, placement, deadCandidates));
     }
 
-    /** All members answer, but there are too few: a removal found no server for the others, and nothing adds one since. */
-    private Falling missing(StreamAssessment fate, List<ServerName> members) {
-        int wanted = fate.replicas() - members.size();
-        String has = "it has " + members.size() + " of " + fate.replicas() + " replicas";
-        if (wanted <= 0) {
-            return waits(fate, "a member that answers has no copy of it yet; it gets one from the others.");
+    /** The stream may have too few peers because a removal found no successor, and nats-server adds none later. */
+    private FallbackDecision decideForMissingPeers(StreamAssessment stream) {
+        List<ServerName> peers = stream.peers();
+        int missing = stream.replicas() - peers.size();
+        if (missing <= 0) {
+            return waitBecause(stream, "a member that answers has no copy of it yet; it gets one from the others.");
         }
-        List<ServerName> own = lending.candidates(fate.tags(), members, List.of());
-        if (own.size() < wanted) {
-            return waits(fate, """
+        String situation = "it has " + peers.size() + " of " + stream.replicas() + " replicas";
+        List<ServerName> candidates = findSuccessors(stream);
+        if (candidates.size() < missing) {
+            String available = candidates.isEmpty() ? "no other server" : "only " + Messages.all(candidates);
+            return waitBecause(stream, Messages.text("""
                     %s, and %s that answers has its tags. Start its servers, or give it another
-                    placement.""", has, own.isEmpty() ? "no other server" : "only " + Messages.all(own));
+                    placement.""", situation, available));
         }
-        own.stream().limit(wanted).forEach(lending::counts);
-        String why = Messages.text("""
-                All its members answer, but %s. %s [has|have] its tags, and nothing adds a replica by itself. Scaled to the
-                members that it has, and back, it gets the missing %s.""", has, own, wanted == 1 ? "one" : wanted);
-        return new Falling(fate, List.of(), 0, why, c -> c.refill(fate, members.size(), why));
+        candidates.stream().limit(missing).forEach(temporaryTags::countReplica);
+        String reason = Messages.text("""
+                    All its members answer, but %s. %s [has|have] its tags, and nothing adds a replica by itself. Scaled to the
+                    members that it has, and back, it gets the missing %s.""", situation, candidates, missing == 1 ? "one" : missing);
+        return new FallbackDecision.AddMissingPeers(stream, reason);
     }
 
-    private Falling remapped(
-            StreamAssessment fate, List<ServerName> dead, int before, List<ServerName> by, String how) {
-        by.stream().limit(dead.size()).forEach(lending::counts);
-        String one = by.size() > dead.size() ? "one of " : "";
-        String why = Messages.text("""
-                %s %s [is|are] replaced by %s%s, %s: %s [replica is|replicas are] copied,
-                %s bytes.""", alive(fate), dead, one, by, how, dead.size(), fate.bytes());
-        String undo = "`stretchc plan fallback --undo`, when the server is back";
-        return new Falling(fate, dead, before, why, c -> c.replace(fate, dead, undo, why));
+    /**
+     * Finds the unreachable servers to which the meta leader could still give a replica: it marks them as offline only 150
+     * to 240 s after a SIGKILL. A single dead peer does not count, because it is the one that is being removed.
+     */
+    private List<ServerName> findDeadCandidates(StreamAssessment stream) {
+        List<ServerName> deadPeers = deadPeers(stream);
+        return context.cluster().voters().stream()
+                .filter(voter -> !context.isReachable(voter.name()) && Tag.matches(voter.tags(), stream.tags()))
+                .map(ServerModel::name)
+                .filter(server -> deadPeers.size() > 1 || !deadPeers.contains(server))
+                .filter(this::isListedAsOnline)
+                .toList();
     }
 
-    private String alive(StreamAssessment fate) {
-        return live(fate).size() + " of " + fate.replicas() + " replicas are alive.";
+    private boolean isListedAsOnline(ServerName server) {
+        return context.snapshot().meta().members().stream()
+                .anyMatch(
+                        member -> server.equals(member.name()) && !member.now().offline());
     }
 
-    @FormatMethod
-    private static Falling waits(StreamAssessment fate, @FormatString String why, @Nullable Object... values) {
-        return new Falling(fate, List.of(), 0, "The " + fate.label() + " waits: " + Messages.text(why, values), null);
-    }
-
-    private String none(StreamAssessment fate, @Nullable Placement from, List<ServerName> silent) {
-        if (!silent.isEmpty()) {
-            return Messages.text("""
-                    %s [has|have] its tags, but [is|are] silent too, and could be given a replica: the meta leader still counts a
-                    server that was killed as alive for 150 s and more. Start [it|them], or try again in four minutes.""", silent);
+    private Optional<FallbackDecision> tryTemporaryTags(
+            StreamAssessment stream, Placement placement, Optional<Placement> fallback) {
+        List<ServerName> spares = findSpareServers(stream, placement);
+        int movedByFallback =
+                fallback.map(target -> countMovedReplicas(stream, target)).orElse(Integer.MAX_VALUE);
+        if (spares.isEmpty() || deadPeers(stream).size() > movedByFallback) {
+            return Optional.empty();
         }
-        if (from == null || from.fallbacks().isEmpty()) {
-            return Messages.text("""
-                    No other server has %s, and its placement has no fallbacks. Give it `fallbacks` in the topology, or start its
-                    servers.""", fate.tags());
-        }
-        return Messages.text("""
-                No server of the fallbacks %s can be lent its tags, and none of them can hold all of it without fewer sites or
-                a unique tag used twice. The stream is safest where it is until its servers are back.""", from.fallbacks());
+        spares.forEach(server -> temporaryTags.assign(server, stream.tags()));
+        String fallbackName = temporaryTags.fallbackNameOf(spares.get(0), placement);
+        String comparison = fallback.map(target ->
+                        "; at " + Messages.all(target.tags()) + " " + movedByFallback + " replicas would move")
+                .orElse("");
+        String description = "of the fallback " + Messages.of(fallbackName) + ", which "
+                + (spares.size() == 1 ? "is" : "are") + " lent its tags" + comparison;
+        return Optional.of(replaceDeadPeers(stream, spares, description));
     }
 
-    /** Spare servers for all missing replicas, if there are enough, in no fewer sites. */
-    private List<ServerName> lenders(
-            StreamAssessment fate, Placement from, List<ServerName> live, List<ServerName> dead, int before) {
-        var found = new ArrayList<ServerName>();
-        while (found.size() < dead.size()) {
-            boolean last = found.size() == dead.size() - 1;
-            List<ServerName> stay = Lists.with(live, found);
-            Optional<ServerName> spare = lending.spares(from, fate.tags(), stay, dead).stream()
-                    .filter(n -> !last || spread.sites(Lists.with(stay, List.of(n))) >= before)
-                    .findFirst();
+    /** Finds one server for each dead peer that could get temporary tags; none unless all are found and keep the sites. */
+    private List<ServerName> findSpareServers(StreamAssessment stream, Placement placement) {
+        List<ServerName> deadPeers = deadPeers(stream);
+        int sitesBefore = spread.countSites(stream.peers());
+        var chosen = new ArrayList<ServerName>();
+        while (chosen.size() < deadPeers.size()) {
+            boolean isLast = chosen.size() == deadPeers.size() - 1;
+            List<ServerName> peers = Lists.concat(livePeers(stream), chosen);
+            Optional<ServerName> spare =
+                    temporaryTags.rankSpareServers(placement, stream.tags(), peers, deadPeers).stream()
+                            .filter(server ->
+                                    !isLast || spread.countSites(Lists.concat(peers, List.of(server))) >= sitesBefore)
+                            .findFirst();
             if (spare.isEmpty()) {
                 return List.of();
             }
-            found.add(spare.get());
+            chosen.add(spare.get());
         }
-        List<ServerName> candidates = Lists.with(lending.candidates(fate.tags(), live, dead), found);
-        return spread.fewest(live, candidates, dead.size()) >= before ? found : List.of();
+        return keepsSites(stream, Lists.concat(findSuccessors(stream), chosen)) ? chosen : List.of();
     }
 
-    /** The first fallback that has enough servers for all of it, whichever of them the meta leader chooses. */
-    private Optional<Placement> next(StreamAssessment fate, Placement from, int before) {
-        return homes.fallbacks(from).stream()
-                .filter(p -> !p.tags().isEmpty() && !Tag.same(p.tags(), fate.tags()))
-                .filter(p -> homes.fits(p.tags(), fate.replicas()) && !homes.shunned(p.tags()))
-                .filter(p -> spread.fewest(List.of(), homes.candidates(p.tags()), fate.replicas()) >= before)
-                .findFirst();
+    private FallbackDecision replaceDeadPeers(
+            StreamAssessment stream, List<ServerName> successors, String successorDescription) {
+        List<ServerName> deadPeers = deadPeers(stream);
+        successors.stream().limit(deadPeers.size()).forEach(temporaryTags::countReplica);
+        String oneOf = successors.size() > deadPeers.size() ? "one of " : "";
+        String reason = Messages.text(
+                """
+                    %s %s [is|are] replaced by %s%s, %s: %s [replica is|replicas are] copied,
+                    %s bytes.""",
+                describeLiveReplicas(stream),
+                deadPeers,
+                oneOf,
+                successors,
+                successorDescription,
+                deadPeers.size(),
+                stream.bytes());
+        return new FallbackDecision.ReplacePeers(stream, deadPeers, reason);
     }
 
-    private int kept(StreamAssessment fate, Placement placement) {
-        List<ServerName> candidates = homes.candidates(placement.tags());
-        return Math.toIntExact(live(fate).stream().filter(candidates::contains).count());
+    /** Finds the first fallback that can hold the entire stream in no fewer sites, whichever servers are chosen. */
+    private Optional<Placement> findFallback(StreamAssessment stream, Placement placement) {
+        int sitesBefore = spread.countSites(stream.peers());
+        for (Placement fallback : placements.fallbacksOf(placement)) {
+            List<String> tags = fallback.tags();
+            boolean isUsable = !tags.isEmpty()
+                    && !Tag.same(tags, stream.tags())
+                    && placements.canHold(tags, stream.replicas())
+                    && !placements.matchesUnavailableServer(tags);
+            if (isUsable
+                    && spread.countSitesInWorstCase(List.of(), placements.candidates(tags), stream.replicas())
+                            >= sitesBefore) {
+                return Optional.of(fallback);
+            }
+        }
+        return Optional.empty();
     }
 
-    /** A server that is lent tags for one stream can be given another stream too, so it must fit all of them. */
-    private Falling heldAgainstAllThatIsLent(Falling falling) {
-        StreamAssessment fate = falling.fate();
-        List<ServerName> live = live(fate);
-        List<ServerName> all = lending.candidates(fate.tags(), live, falling.dead());
-        return falling.dead().isEmpty()
-                        || spread.fewest(live, all, falling.dead().size()) >= falling.before()
-                ? falling
-                : waits(fate, """
-                        %s It could be given a server that is lent tags for other streams, and would then be in fewer sites. Plan
-                        for this stream alone when those are done.""", alive(fate));
+    private int countMovedReplicas(StreamAssessment stream, Placement target) {
+        List<ServerName> candidates = placements.candidates(target.tags());
+        return stream.replicas()
+                - (int) livePeers(stream).stream().filter(candidates::contains).count();
+    }
+
+    /** Returns the servers that could replace dead peers, given the temporary tags allocated so far. */
+    private List<ServerName> findSuccessors(StreamAssessment stream) {
+        return temporaryTags.candidates(stream.tags(), livePeers(stream), deadPeers(stream));
+    }
+
+    /** Returns whether the stream stays in as many sites, whichever of the candidates replace its dead peers. */
+    private boolean keepsSites(StreamAssessment stream, List<ServerName> candidates) {
+        return spread.countSitesInWorstCase(
+                        livePeers(stream), candidates, deadPeers(stream).size())
+                >= spread.countSites(stream.peers());
+    }
+
+    private List<ServerName> livePeers(StreamAssessment stream) {
+        return context.filterReachable(stream.peers());
+    }
+
+    private List<ServerName> deadPeers(StreamAssessment stream) {
+        return context.filterUnreachable(stream.peers());
+    }
+
+    private String describeLiveReplicas(StreamAssessment stream) {
+        return livePeers(stream).size() + " of " + stream.replicas() + " replicas are alive.";
+    }
+
+    private static FallbackDecision waitBecause(StreamAssessment stream, String cause) {
+        return new FallbackDecision.Wait(stream, "The " + stream.label() + " waits: " + cause);
+    }
+
+    private static String explainNoOption(
+            StreamAssessment stream, Optional<Placement> placement, List<ServerName> deadCandidates) {
+        if (!deadCandidates.isEmpty()) {
+            return Messages.text("""
+                    %s [has|have] its tags, but [is|are] silent too, and could be given a replica: the meta leader still counts a
+                    server that was killed as alive for 150 s and more. Start [it|them], or try again in four minutes.""", deadCandidates);
+        }
+        if (placement.isEmpty() || placement.get().fallbacks().isEmpty()) {
+            return Messages.text("""
+                    No other server has %s, and its placement has no fallbacks. Give it `fallbacks` in the topology, or start its
+                    servers.""", stream.tags());
+        }
+        return Messages.text("""
+                    No server of the fallbacks %s can be lent its tags, and none of them can hold all of it without fewer sites or
+                    a unique tag used twice. The stream is safest where it is until its servers are back.""", placement.get().fallbacks());
     }
 }

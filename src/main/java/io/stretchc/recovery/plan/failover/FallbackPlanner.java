@@ -6,53 +6,78 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
-import io.stretchc.recovery.plan.context.ReturningServers;
-import io.stretchc.recovery.plan.context.SiteSpread;
-import io.stretchc.recovery.plan.failover.FallbackChoice.Falling;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
- * Plans how streams with a silent server get their replicas back while no whole site is silent: on a server that has their tags or is lent them, or at a fallback of their placement; otherwise they wait. First a server's tags change, then one member of a stream is replaced at a time. The meta group is not changed: the silent servers may come back.
+ * Plans new replicas for streams with unreachable peers, while the meta group has a leader and no entire site is down.
+ * The meta group is not changed, because the unreachable servers may come back. {@link FallbackChoice} decides what
+ * happens to each stream.
+ *
+ * <ol>
+ *   <li>Check that the same servers are still unreachable.
+ *   <li>Give spare servers their temporary tags, so that they are candidates before any peer is removed.
+ *   <li>For each stream, replace its dead peers one at a time, or move it to a fallback.
+ *   <li>Verify the cluster.
+ * </ol>
  */
 public final class FallbackPlanner extends AbstractScenarioPlanner {
-    private final TemporaryTagAllocator lending;
-    private final List<Falling> all;
+    private static final int MAX_WAITING_STREAM_WARNINGS = 20;
 
-    public FallbackPlanner(PlanningContext facts, Scenario.Fallback scenario) {
-        super(facts, scenario, ReturningServers.NONE, facts.hostTags());
-        lending = new TemporaryTagAllocator(facts, homes);
-        all = new FallbackChoice(facts, homes, lending, new SiteSpread(facts)).of(facts.streams(scenario.streams()));
+    private final List<StreamAssessment> selectedStreams;
+    private final TemporaryTagAllocator temporaryTags;
+    private final List<FallbackDecision> decisions = new ArrayList<>();
+
+    public FallbackPlanner(PlanningContext context, Scenario.Fallback scenario) {
+        super(context, scenario, context.hostTags());
+        selectedStreams = context.streams(scenario.streams());
+        temporaryTags = new TemporaryTagAllocator(context);
     }
 
     @Override
-    public PlanResult way() {
-        List<String> waiting =
-                all.stream().filter(f -> f.steps() == null).map(Falling::why).toList();
-        if (waiting.size() == all.size()) {
-            return new PlanResult.NothingToDo(
-                    all.isEmpty() ? "Every stream has its replicas on servers that answer." : few(waiting));
+    protected void decide() {
+        decisions.addAll(new FallbackChoice(context, placements, temporaryTags).decideAll(selectedStreams));
+    }
+
+    @Override
+    protected PlanResult buildSteps() {
+        if (decisions.isEmpty()) {
+            return new PlanResult.NothingToDo("Every stream has its replicas on servers that answer.");
         }
-        var silent = new TreeSet<ServerName>();
-        all.forEach(f -> silent.addAll(facts.filterUnreachable(f.fate().peers())));
-        steps.census(List.of(), silent, facts.survivors);
-        lending.steps(steps);
-        all.stream().flatMap(f -> Stream.ofNullable(f.steps())).forEach(s -> s.accept(change));
-        steps.verify(null)
-                .because("The invariants must hold in the cluster as it is now, except for the silent servers, the lent"
-                        + " tags and the changed placements, which `stretchc verify` names.");
-        waiting.stream().limit(20).forEach(warnings::add);
-        warnings.addAll(lending.warnings());
-        warnOf("""
-                When %s [is|are] back: `stretchc plan fallback --undo` brings everything home. If never: `stretchc plan
-                replace`.""", silent);
-        commonWarnings(List.of());
-        return planned(new Strategy(
-                null,
-                "The meta group has a leader, " + Messages.of(String.valueOf(facts.leader()))
-                        + ", and no whole site is silent: replicas are placed elsewhere, and no server is removed from the"
-                        + " meta group."));
+        List<String> waitReasons = decisions.stream()
+                .filter(FallbackDecision.Wait.class::isInstance)
+                .map(FallbackDecision::reason)
+                .toList();
+        if (waitReasons.size() == decisions.size()) {
+            return new PlanResult.NothingToDo(summarize(waitReasons));
+        }
+        var deadPeers = new TreeSet<ServerName>();
+        decisions.forEach(decision ->
+                deadPeers.addAll(context.filterUnreachable(decision.stream().peers())));
+
+        steps.cluster().addPreflightCheck(context.survivors(), deadPeers);
+        temporaryTags.addRetagSteps(steps);
+        decisions.forEach(decision -> decision.addSteps(moves));
+        steps.cluster()
+                .verify(null)
+                .addWithReason(
+                        "The invariants must hold in the cluster as it is now, except for the silent servers, the"
+                                + " lent tags and the changed placements, which `stretchc verify` names.");
+
+        waitReasons.stream().limit(MAX_WAITING_STREAM_WARNINGS).forEach(findings::addWarning);
+        temporaryTags.describeTemporaryTags().ifPresent(findings::addWarning);
+        if (!deadPeers.isEmpty()) {
+            findings.warn("""
+                    When %s [is|are] back: `stretchc plan fallback --undo` brings everything home. If never: `stretchc plan
+                    replace`.""", deadPeers);
+        }
+        addCommonWarnings();
+        String strategy = "The meta group has a leader, " + Messages.of(String.valueOf(context.metaLeader()))
+                + ", and no whole site is silent: replicas are placed elsewhere, and no server is removed from the"
+                + " meta group.";
+        return finish(new Strategy(null, strategy));
     }
 }

@@ -5,75 +5,78 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
+import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.QuorumChoice;
-import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaSaved;
 import io.stretchc.recovery.steps.MetaCondition.NobodyLeads;
-import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ServerCondition.Answering;
 import io.stretchc.recovery.steps.ServerCondition.Silent;
 import io.stretchc.release.Technique;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The way of a cluster that goes on without a site. The meta group gets its quorum back first. */
+/** The base of the two plans that fail over from a site. Both begin by giving the meta group its quorum back. */
 abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
-    final QuorumChoice choice;
-    /** The servers of the site, and its reserves. */
-    final List<ServerName> silent;
+    protected final QuorumChoice quorumChoice;
+
+    QuorumRecoveryPlanner(
+            PlanningContext context, Scenario scenario, SortedMap<ServerName, List<String>> finalHostTags) {
+        super(context, scenario, finalHostTags);
+        quorumChoice = QuorumChoice.of(context);
+    }
 
     /**
-     * Plans a way that goes on with these servers.
+     * Adds the steps of the chosen technique, and waits for a meta leader.
      *
-     * @param hosts those that can hold streams, with their tags
+     * @param rescueDuration a sentence on how long a lowered quorum lasts, for the reason of the rescue step
      */
-    QuorumRecoveryPlanner(PlanningContext facts, Scenario scenario, SortedMap<ServerName, List<String>> hosts) {
-        super(facts, scenario, ReturningServers.NONE, hosts);
-        choice = QuorumChoice.of(facts);
-        silent = facts.allNamesInSite();
+    protected final void restoreMetaQuorum(String rescueDuration) {
+        if (quorumChoice.uses(Technique.RESCUE)) {
+            int quorum = context.votingMembers().size();
+            steps.cluster()
+                    .rescue(quorum)
+                    .addWithReason("Every survivor is told that the quorum is " + quorum
+                            + " votes. A server that still names the dead leader refuses, so this waits until none does. "
+                            + rescueDuration);
+        } else if (quorumChoice.uses(Technique.STAND_INS)) {
+            startStandIns();
+        } else {
+            startArbiters();
+        }
+        if (!context.hasMetaLeader()) {
+            steps.cluster()
+                    .awaitMetaLeader()
+                    .addWithReason(
+                            "The first answers after an election may still fail. Only a server that claims to be the"
+                                    + " leader itself counts.");
+        }
     }
 
-    /** Counts the servers, and lets a person say what has become of the site. */
-    void attested(String what) {
-        steps.census(List.of(facts.site()), silent, facts.survivors);
-        steps.attest(facts.site(), silent, what);
+    private void startArbiters() {
+        for (ServerModel arbiter : quorumChoice.standbys()) {
+            steps.servers()
+                    .start(arbiter, Store.EMPTY, Readiness.REACHABLE)
+                    .requires(new Answering(context.survivors()), new Silent(context.allNamesInSite()))
+                    .addWithReason("Its vote replaces a lost one.");
+        }
     }
 
-    /** Restores the quorum of the meta group. */
-    void quorum(boolean forGood) {
-        if (choice.uses(Technique.RESCUE)) {
-            steps.rescue(facts.votingMembers().size(), facts.survivors, silent)
-                    .because("Every survivor is told that the quorum is "
-                            + facts.votingMembers().size()
-                            + " votes. A server that still names the dead leader refuses, so this waits until none"
-                            + " does."
-                            + (forGood
-                                    ? " It lasts five minutes; after the removals it is no longer needed."
-                                    : " It lasts five minutes."));
-        }
-        boolean standIns = choice.uses(Technique.STAND_INS);
-        for (ServerModel model : choice.starts()) {
-            var before = new ArrayList<Condition>();
-            before.add(new Answering(facts.survivors));
-            before.add(new Silent(standIns ? List.of(model.name()) : silent));
-            if (standIns && model.equals(choice.starts().get(0))) {
-                // started while a leader had not noticed its loss, they left streams without one (2.12.15)
-                before.addAll(List.of(new NobodyLeads(), new MetaSaved(facts.survivors)));
-            }
-            steps.start(model, true, before, false, standIns ? Risk.IRREVERSIBLE : Risk.SAFE)
-                    .because(
-                            standIns
-                                    ? "It votes as the lost server, whose name and peer id it has. All survivors must run"
-                                            + " first: empty members that elect a leader without the holder of the data discard"
-                                            + " that data."
-                                    : "Its vote replaces a lost one.");
-        }
-        if (facts.leader() == null) {
-            steps.awaitLeader()
-                    .because("The first answers after an election may still fail. Only a server that claims to be the"
-                            + " leader itself counts.");
+    private void startStandIns() {
+        // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
+        List<Condition> lossWasNoticed = List.of(new NobodyLeads(), new MetaSaved(context.survivors()));
+        List<ServerModel> standIns = quorumChoice.standbys();
+        for (ServerModel standIn : standIns) {
+            boolean isFirst = standIn.equals(standIns.get(0));
+            steps.servers()
+                    .start(standIn, Store.EMPTY, Readiness.REACHABLE)
+                    .requires(new Answering(context.survivors()), new Silent(List.of(standIn.name())))
+                    .requires(isFirst ? lossWasNoticed : List.of())
+                    .irreversible()
+                    .addWithReason("It votes as the lost server, whose name and peer id it has. All survivors must run"
+                            + " first: empty members that elect a leader without the holder of the data discard"
+                            + " that data.");
         }
     }
 }

@@ -10,23 +10,37 @@ import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.builder.PlacementWarnings;
+import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.MoveCapacity;
+import io.stretchc.recovery.plan.context.QuorumChoice;
+import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.Recreation;
+import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.ScaleDown;
+import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
-import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.release.Quorum;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Plans how to go on without a site that is gone for good. The order depends on the version: up to 2.14 streams move, then dead members are removed (the other way round, streams with one copy of three can be blocked for good, 2.10.27); from 2.15 on dead members are removed, then streams move (the other way round, the update is never answered). With stand-ins, no server is removed: for the group, they are the lost members, until the site is rebuilt.
+ * Plans the failover from a site that is permanently lost. {@link StreamRecoveryDecisions} decides what happens to each
+ * stream; this class puts the steps in order:
+ *
+ * <ol>
+ *   <li>Check that the site is down, and let the operator confirm it, because a partition would cause split-brain.
+ *   <li>Copy the stores that hold the last replicas of streams, before any election can discard them.
+ *   <li>Restore the quorum of the meta group (see {@link QuorumChoice}), which every later step needs.
+ *   <li>Give evacuated survivors their tags back, if the streams have no other servers.
+ *   <li>Recover the streams and remove the dead members, in the {@link RecoveryOrder} that the version needs. Arbiters
+ *       leave right after the dead members, because only then is the quorum safe without them.
+ *   <li>Move leaders to their preferred sites, and verify the cluster without the site.
+ * </ol>
  */
-public final class RecoverPlanner extends LostStreams {
-    private static final List<String> STAND_INS_STAY = List.of(
+public final class RecoverPlanner extends QuorumRecoveryPlanner {
+    private static final List<String> STAND_IN_WARNINGS = List.of(
             "The stand-ins stay until the site is rebuilt, which `stretchc plan TOPOLOGY` plans. Never start a"
                     + " lost server while its stand-in exists: both have the same name.",
             "Streams with all copies in the lost site come back EMPTY and accept writes, without any warning,"
@@ -34,272 +48,356 @@ public final class RecoverPlanner extends LostStreams {
             "Do not stop or restart a survivor before its streams are complete on other survivors: two empty"
                     + " stand-ins can elect a leader without it, and its data is then discarded.");
 
-    /** Those of the members of streams that are lost: thousands of streams have the same. */
-    private final Map<List<ServerName>, List<ServerName>> lost = new HashMap<>();
+    private final RecoveryOrder order;
+    private final StreamRecoveryDecisions decisions;
 
-    public RecoverPlanner(PlanningContext facts, Scenario scenario) {
-        super(facts, scenario);
+    public RecoverPlanner(PlanningContext context, Scenario.Recover scenario) {
+        super(context, scenario, context.hostTagsIncludingEvacuated());
+        order = RecoveryOrder.of(quorumChoice, context.version());
+        decisions = new StreamRecoveryDecisions(context, placements, findings, order);
     }
 
     @Override
-    public void decide() {
-        if (!done()) {
-            super.decide();
-            membersLeft();
-            var room = new MoveCapacity(facts, homes);
-            moves.forEach((f, tags) -> room.move(f, tags).forEach(refusals::add));
+    protected void decide() {
+        if (isAlreadyRecovered()) {
+            return;
+        }
+        decisions.decide();
+        checkQuorumAfterRemovals();
+        var capacity = new MoveCapacity(context, placements);
+        decisions
+                .moves()
+                .forEach((stream, tags) -> capacity.reserve(stream, tags).ifPresent(findings::addRefusal));
+    }
+
+    private boolean isAlreadyRecovered() {
+        return context.hasMetaLeader()
+                && context.metaMembersInSite().isEmpty()
+                && context.runningArbiters().isEmpty()
+                && context.streams().stream().noneMatch(StreamAssessment::isDegraded);
+    }
+
+    /** Without the site and the arbiters, the reachable members must be a majority of the remaining ones. */
+    private void checkQuorumAfterRemovals() {
+        int arbiters = (int) context.reachableArbiters().stream()
+                .filter(context.metaMembers()::contains)
+                .count();
+        int remaining = context.countVotes(context.metaMembers())
+                - context.metaMembersInSite().size()
+                - arbiters;
+        int reachable = context.countVotes(context.reachableMembers()) - arbiters;
+        if (order != RecoveryOrder.STAND_INS && reachable < Quorum.of(remaining)) {
+            findings.refuse(Reason.SURVIVORS_MISSING, """
+                    Without the site %s members are left, and %s of them answer, which is no majority.
+
+                    Start the other surviving servers first.""", remaining, reachable);
         }
     }
 
     @Override
-    public PlanResult way() {
-        if (done()) {
+    protected PlanResult buildSteps() {
+        if (isAlreadyRecovered()) {
             return new PlanResult.NothingToDo(Messages.text("""
-                    The meta group has a leader, and neither it nor any stream counts a server of the site `%s`.""", facts.site()));
+                    The meta group has a leader, and neither it nor any stream counts a server of the site `%s`.""", context.site()));
         }
-        attested("gone for good, or cut off for good");
-        var holders = new TreeSet<ServerName>();
-        facts.streams(StreamAssessment::minority).forEach(f -> holders.addAll(f.holders()));
-        facts.streams().forEach(f -> f.orphanedReplica().ifPresent(c -> holders.add(c.server())));
-        if (!holders.isEmpty()) {
-            steps.copyStores(List.copyOf(holders));
-        }
-        quorum(true);
-        reopen();
+        steps.cluster().addSiteLossChecks("gone for good, or cut off for good");
+        copyLastReplicas();
+        restoreMetaQuorum("It lasts five minutes; after the removals it is no longer needed.");
+        uncordonEvacuatedSurvivors();
         switch (order) {
-            case STAND_INS -> {
-                anew(a -> true);
-                waitOnStandIns();
-                moves.forEach(
-                        (f, tags) -> change.move(
-                                f,
+            case STAND_INS -> recoverWithStandIns();
+            case REMOVALS_FIRST -> recoverWithRemovalsFirst();
+            case MOVES_FIRST -> recoverWithMovesFirst();
+        }
+        moveLeaders();
+        steps.cluster()
+                .verify(context.site())
+                .addWithReason("The invariants must hold in a cluster that goes on without the site.");
+        addWarnings();
+        return finish(quorumChoice.strategy());
+    }
+
+    /** Restores come first, because the stand-ins bring lost streams back empty and writable. */
+    private void recoverWithStandIns() {
+        recreateStreams(recreation -> true);
+        awaitReplicasOnStandIns();
+        decisions
+                .moves()
+                .forEach(
+                        (stream, tags) -> moves.move(
+                                stream,
                                 tags,
                                 "It moves from the stand-ins to servers that stay. It has a quorum, so this is an ordinary move."));
-            }
-            case REMOVALS_FIRST -> {
-                anew(Anew::byRemovals);
-                removals();
-                move();
-                refills();
-                scale();
-                anew(a -> !a.byRemovals());
-            }
-            case MOVES_FIRST -> {
-                move();
-                free();
-                scaleToHolders();
-                anew(a -> true);
-                removals();
-                refills();
-                scale();
-            }
-        }
-        leaders();
-        steps.verify(facts.site()).because("The invariants must hold in a cluster that goes on without the site.");
-        warnings();
-        return planned(choice.strategy());
     }
 
-    private void warnings() {
-        homes.oneWay(moves.keySet(), "plan restore").ifPresent(warnings::add);
-        commonWarnings(List.of());
-        warn(
-                facts.leader() == null && order != Order.STAND_INS,
-                "Once there is a leader, `apply` looks for streams without a copy before it removes any"
-                        + " server. If there are any that this loss report does not name, it stops. Then make a new plan,"
-                        + " which continues from there.");
-        facts.input.unused().forEach(u -> warn("""
-                                A backup cannot be used, so what only it contains does not come back: %s""", u));
-        List<String> alone = facts.streams(f -> !f.isDegraded() && f.impact() == LossEntry.Fate.SINGLE_ALIVE)
-                .map(f -> f.id().path())
-                .toList();
-        warn(!alone.isEmpty(), """
-                %s [stream has|streams have] a single replica, on a survivor, and [is|are] not affected; no other server has
-                [it|them]: %s.""", alone.size(), alone);
-        if (order == Order.STAND_INS) {
-            warnings.addAll(STAND_INS_STAY);
+    private void recoverWithRemovalsFirst() {
+        recreateStreams(Recreation::revivedByRemovals);
+        removeDeadMembers();
+        removeArbiters();
+        moveStreams();
+        awaitRefills();
+        scaleToFinalReplicas();
+        recreateStreams(recreation -> !recreation.revivedByRemovals());
+    }
+
+    private void recoverWithMovesFirst() {
+        moveStreams();
+        unblockInterruptedMoves();
+        scaleToHolders();
+        recreateStreams(recreation -> true);
+        removeDeadMembers();
+        removeArbiters();
+        awaitRefills();
+        scaleToFinalReplicas();
+    }
+
+    private void copyLastReplicas() {
+        var servers = new TreeSet<ServerName>();
+        for (StreamAssessment stream : context.streams()) {
+            if (stream.hasLostQuorum()) {
+                servers.addAll(stream.holders());
+            }
+            stream.orphanedReplica().ifPresent(replica -> servers.add(replica.server()));
+        }
+        if (!servers.isEmpty()) {
+            steps.cluster().addStoreCopies(List.copyOf(servers));
         }
     }
 
-    private boolean done() {
-        return facts.leader() != null
-                && facts.metaMembersInSite().isEmpty()
-                && facts.runningGuests().isEmpty()
-                && facts.streams().stream().noneMatch(StreamAssessment::isDegraded);
+    private void uncordonEvacuatedSurvivors() {
+        for (ServerName server : context.evacuatedSurvivors()) {
+            context.model(server)
+                    .ifPresent(model -> steps.servers()
+                            .retag(model, model.tags(), "close it again: `stretchc plan evacuate`")
+                            .addWithReason("It was evacuated, and is needed again: the streams have no other place."));
+        }
     }
 
-    /** Restores streams, then creates others: with stand-ins, they would come back empty and accept writes. */
-    private void anew(Predicate<Anew> which) {
-        anew.stream()
-                .filter(which)
-                .sorted(Comparator.comparing((Anew a) -> a.backup() == null).thenComparing(Anew::stream))
-                .forEach(a -> {
-                    if (a.backup() == null) {
-                        steps.recreate(a.stream(), a.replicas(), a.tags())
-                                .because(
-                                        "No copy is left, and no update ever brings it back, so it is created anew, empty.");
-                    } else {
-                        steps.restore(new RestoreStream(a.stream(), a.replicas(), a.tags(), a.backup()))
-                                .because(
-                                        order == Order.STAND_INS
-                                                ? "No copy is left. With the stand-ins it comes back empty and accepts writes,"
-                                                        + " so this step comes first; it stops if clients have written to the"
-                                                        + " stream by then."
-                                                : "No copy is left, and no update ever brings it back, so it is restored from"
-                                                        + " its backup.");
-                    }
-                });
+    /** Restores the selected streams that have a backup, and then creates the others empty. */
+    private void recreateStreams(Predicate<Recreation> selection) {
+        Comparator<Recreation> restoresFirst = Comparator.comparing(
+                        (Recreation recreation) -> recreation.backup() == null)
+                .thenComparing(Recreation::stream);
+        decisions.recreations().stream().filter(selection).sorted(restoresFirst).forEach(this::recreateStream);
     }
 
-    /** When all is done, the members that answer must be a majority of the members that are left. */
-    private void membersLeft() {
-        List<ServerName> guests = facts.reachableMembers().stream()
-                .filter(facts.reachableArbiters()::contains)
-                .toList();
-        int left =
-                facts.countVotes(facts.metaMembers) - facts.metaMembersInSite().size() - guests.size();
-        int alive = facts.countVotes(facts.reachableMembers()) - guests.size();
-        refuse(order != Order.STAND_INS && alive < Quorum.of(left), Reason.SURVIVORS_MISSING, """
-                Without the site %s members are left, and %s of them answer, which is no majority.
-
-                Start the other surviving servers first.""", left, alive);
+    private void recreateStream(Recreation recreation) {
+        Backup backup = recreation.backup();
+        if (backup == null) {
+            steps.streams()
+                    .recreate(recreation.stream(), recreation.replicas(), recreation.tags())
+                    .addWithReason("No copy is left, and no update ever brings it back, so it is created anew, empty.");
+            return;
+        }
+        String reason = order == RecoveryOrder.STAND_INS
+                ? "No copy is left. With the stand-ins it comes back empty and accepts writes, so this step comes first;"
+                        + " it stops if clients have written to the stream by then."
+                : "No copy is left, and no update ever brings it back, so it is restored from its backup.";
+        steps.streams()
+                .restore(recreation.stream(), recreation.replicas(), recreation.tags(), backup)
+                .addWithReason(reason);
     }
 
-    private void move() {
-        String why = order == Order.REMOVALS_FIRST
+    private void awaitReplicasOnStandIns() {
+        context.streams(StreamAssessment::isMoving)
+                .forEach(stream -> steps.streams()
+                        .awaitEarlierMove(stream)
+                        .addWithReason(
+                                "It was being moved before the loss. With the stand-ins that goes on, and may end on"
+                                        + " them. Its consumers may then begin anew, and deliver messages twice."));
+        awaitStreams(
+                context.streams(stream -> !stream.isMoving() && stream.hasLostQuorum()),
+                "With the stand-ins it elects a leader by itself. Its sequence is compared: a healthy answer alone"
+                        + " proves nothing, since empty members answer as well.");
+        awaitStreams(
+                context.streams(stream ->
+                        !stream.isMoving() && stream.isDegraded() && stream.hasQuorum() && stream.replicas() > 1),
+                "The stand-in of its lost member starts empty, and must have its copy before anything moves.");
+    }
+
+    /** Starts all moves before it waits for any, so that they run in parallel. */
+    private void moveStreams() {
+        decisions.moves().forEach((stream, tags) -> {
+            StepDraft move = steps.streams().move(stream, tags);
+            if (stream.hasLostQuorum()) {
+                move = move.irreversible(); // It discards what only the lost majority had.
+            }
+            move.addWithReason(explainMove(stream));
+        });
+        for (StreamAssessment stream : decisions.moves().keySet()) {
+            awaitWithoutLostPeers(stream, "The plan continues only when all copies of the stream are complete.");
+        }
+        awaitStreams(
+                context.streams(this::isCompleteButUnsettled),
+                "It has no leader although all its members answer, or is still being moved.");
+    }
+
+    /** A stream that is both moving and leaderless is left to {@link #unblockInterruptedMoves}. */
+    private boolean isCompleteButUnsettled(StreamAssessment stream) {
+        boolean isLeaderless = stream.leader() == null;
+        return stream.replicas() > 1
+                && !stream.isDegraded()
+                && !decisions.moves().containsKey(stream)
+                && isLeaderless != stream.isMoving();
+    }
+
+    private String explainMove(StreamAssessment stream) {
+        String orderRemark = order == RecoveryOrder.REMOVALS_FIRST
                 ? " From nats-server 2.15 on, dead members are removed before streams move: otherwise the update is"
                         + " not answered."
                 : " Up to nats-server 2.14, streams move before dead members are removed: the other order blocked"
                         + " streams for good.";
-        var whys = new HashMap<List<Object>, String>(); // thousands of streams have the same
-        moves.forEach((f, tags) -> steps.move(f, tags, f.minority())
-                .because(whys.computeIfAbsent(
-                        List.of(f.minority(), f.isDegraded(), f.holders().size(), f.groupSize()),
-                        k -> (f.minority()
-                                        ? "It has " + f.holders().size() + " of " + f.groupSize()
-                                                + " copies left and no leader."
-                                        : f.isDegraded()
-                                                ? "It accepts writes, but lacks a replica that its placement cannot provide."
-                                                : "It was being moved to a placement that has too few servers left.")
-                                + (f.minority() || order == Order.MOVES_FIRST ? why : ""))));
-        moves.keySet()
-                .forEach(f -> steps.awaitStream(f, lostMembers(f), 0)
-                        .because("The plan continues only when all copies of the stream are complete."));
-        await(
-                facts.streams(f -> f.replicas() > 1 && !moves.containsKey(f) && !f.isDegraded())
-                        .filter(f -> f.leader() == null ? !f.isMoving() : f.isMoving()),
-                "It has no leader although all its members answer, or is still being moved.");
+        if (stream.hasLostQuorum()) {
+            return "It has " + stream.holders().size() + " of " + stream.groupSize() + " copies left and no leader."
+                    + orderRemark;
+        }
+        String cause = stream.isDegraded()
+                ? "It accepts writes, but lacks a replica that its placement cannot provide."
+                : "It was being moved to a placement that has too few servers left.";
+        return order == RecoveryOrder.MOVES_FIRST ? cause + orderRemark : cause;
     }
 
-    /** Members that are empty do not vote for a stream that was being moved, until those that are lost have left it (2.12.15). */
-    private void free() {
-        facts.streams(f -> f.isMoving() && !f.minority() && f.leader() == null)
-                .filter(f -> f.stream().now().copies().stream().anyMatch(c -> c.lastSequence() < f.lastSequence()))
-                .forEach(f -> change.replace(
-                        f,
-                        lostMembers(f),
+    /** The empty new peers of a moving stream do not vote until its lost peers have left it (2.12.15). */
+    private void unblockInterruptedMoves() {
+        context.streams(stream -> stream.isMoving() && !stream.hasLostQuorum() && stream.leader() == null)
+                .filter(RecoverPlanner::hasIncompleteReplica)
+                .forEach(stream -> moves.replacePeers(
+                        stream,
+                        lostPeers(stream),
                         "not needed: the members that answer hold it",
                         "It was being moved, and elects no leader while it counts lost members."));
     }
 
-    /** The site was lost while others were evacuated: they are all that is left for its streams. */
-    private void reopen() {
-        for (ServerName closed : facts.evacuatedSurvivors()) {
-            facts.model(closed)
-                    .ifPresent(m -> steps.retag(m, m.tags(), "close it again: `stretchc plan evacuate`")
-                            .because("It was evacuated, and is needed again: the streams have no other place."));
-        }
+    private static boolean hasIncompleteReplica(StreamAssessment stream) {
+        return stream.state().now().copies().stream()
+                .anyMatch(replica -> replica.lastSequence() < stream.lastSequence());
     }
 
-    /** Up to 2.14 a dead member may stay in the group of a stream when it is removed from the meta group, so it leaves the stream before (2.10.27). */
+    /** Up to 2.14, a removed member can stay a peer of a stream (2.10.27), so the stream drops it before the removal. */
     private void scaleToHolders() {
-        for (Scale scale : scales) {
-            StreamAssessment fate = scale.stream();
-            change.scale(
-                    fate,
-                    scale.held(),
-                    lostMembers(fate),
-                    fate.holders().size() + " of " + fate.groupSize()
-                            + " copies are left, and no placement has enough servers for all. It goes on with the"
-                            + " members that hold it.");
+        for (ScaleDown scaleDown : decisions.scaleDowns()) {
+            StreamAssessment stream = scaleDown.stream();
+            String reason = stream.holders().size() + " of " + stream.groupSize()
+                    + " copies are left, and no placement has enough servers for all. It goes on with the members that"
+                    + " hold it.";
+            moves.scale(stream, scaleDown.interimReplicas(), lostPeers(stream), reason);
         }
     }
 
-    /** Gives streams as many replicas as servers are left for them. From 2.15 on, the removals have done so, and only the configuration is behind. */
-    private void scale() {
-        for (Scale scale : scales) {
-            if (order == Order.REMOVALS_FIRST || scale.most() != scale.held()) {
-                change.scale(scale.stream(), scale.most(), "So many servers are left that can hold it.");
+    /** From 2.15 on, the removals have already changed the peers, and this only updates the configuration. */
+    private void scaleToFinalReplicas() {
+        for (ScaleDown scaleDown : decisions.scaleDowns()) {
+            if (order == RecoveryOrder.REMOVALS_FIRST || scaleDown.finalReplicas() != scaleDown.interimReplicas()) {
+                moves.scale(
+                        scaleDown.stream(), scaleDown.finalReplicas(), "So many servers are left that can hold it.");
             }
         }
     }
 
-    private void refills() {
-        refills.forEach(f -> steps.awaitStream(f, lostMembers(f), 0)
-                .because("Its own placement has enough servers: because of the removals, the meta leader refills it."));
-    }
-
-    private void waitOnStandIns() {
-        facts.streams(f -> f.isMoving())
-                .forEach(f -> steps.awaitMoving(f)
-                        .because("It was being moved before the loss. With the stand-ins that goes on, and may end on"
-                                + " them. Its consumers may then begin anew, and deliver messages twice."));
-        await(
-                facts.streams(f -> !f.isMoving() && f.minority()),
-                "With the stand-ins it elects a leader by itself. Its sequence is compared: a healthy answer alone proves"
-                        + " nothing, since empty members answer as well.");
-        await(
-                facts.streams(f ->
-                        !f.isMoving() && f.isDegraded() && !f.hasNoSurvivor() && !f.minority() && f.replicas() > 1),
-                "The stand-in of its lost member starts empty, and must have its copy before anything moves.");
-    }
-
-    private List<ServerName> lostMembers(StreamAssessment fate) {
-        return lost.computeIfAbsent(
-                fate.peers(), m -> m.stream().filter(facts::isInSite).toList());
-    }
-
-    private void removals() {
-        for (ServerName dead : facts.metaMembersInSite()) {
-            steps.remove(dead, false, List.of())
-                    .because("A dead member counts for the quorum until it is removed. Members are removed one at a"
-                            + " time, and each removal is confirmed in the leader's list.");
+    private void awaitRefills() {
+        for (StreamAssessment stream : decisions.refills()) {
+            awaitWithoutLostPeers(
+                    stream,
+                    "Its own placement has enough servers: because of the removals, the meta leader refills it.");
         }
-        Set<ServerName> guests = guests();
-        if (guests.isEmpty()) {
+    }
+
+    private void awaitWithoutLostPeers(StreamAssessment stream, String reason) {
+        steps.streams().awaitReplication(stream, lostPeers(stream)).addWithReason(reason);
+    }
+
+    private List<ServerName> lostPeers(StreamAssessment stream) {
+        return stream.peers().stream().filter(context::isInSite).toList();
+    }
+
+    private void removeDeadMembers() {
+        for (ServerName member : context.metaMembersInSite()) {
+            steps.cluster()
+                    .removeDeadMember(member, List.of())
+                    .addWithReason(
+                            "A dead member counts for the quorum until it is removed. Members are removed one at a"
+                                    + " time, and each removal is confirmed in the leader's list.");
+        }
+    }
+
+    private void removeArbiters() {
+        Set<ServerName> arbiters = temporaryArbiters();
+        if (arbiters.isEmpty()) {
             return;
         }
-        List<ServerName> home = facts.preferredLeaders(facts.survivors);
-        steps.moveMetaLeader(home, "lead-meta").because("A server that leaves must not lead.");
-        for (ServerName guest : guests) {
-            // the streams with a copy there, and with enough other servers
-            facts.streams(f -> f.holders().contains(guest) && (refills.contains(f) || !f.isDegraded()))
-                    .forEach(f -> steps.awaitStream(f, lostMembers(f), 0)
-                            .because(guest
-                                    + " leaves the cluster and holds a copy of this stream. First, the other servers must"
-                                    + " have all its messages."));
-            if (!facts.runningGuests().contains(guest) || facts.isReachable(guest)) { // else it was removed before
-                steps.remove(guest, true, List.of(new MetaLeaderAmong(facts.survivors)))
-                        .because("It was needed while dead members counted. Because it runs, its removal switches its"
-                                + " JetStream off.");
+        steps.cluster()
+                .moveMetaLeader(context.preferredLeaders(context.survivors()), "lead-meta")
+                .addWithReason("A server that leaves must not lead.");
+        for (ServerName arbiter : arbiters) {
+            awaitStreamsHeldBy(arbiter);
+            boolean wasRemovedEarlier = context.runningArbiters().contains(arbiter) && !context.isReachable(arbiter);
+            if (!wasRemovedEarlier) {
+                steps.cluster()
+                        .removeRunningMember(arbiter, List.of(new MetaLeaderAmong(context.survivors())))
+                        .addWithReason(
+                                "It was needed while dead members counted. Because it runs, its removal switches its"
+                                        + " JetStream off.");
             }
-            steps.stop(guest, Role.ARBITER).because("It is no longer a member, only a server with routes.");
+            steps.servers()
+                    .stopPermanently(arbiter, Role.ARBITER)
+                    .addWithReason("It is no longer a member, only a server with routes.");
         }
     }
 
-    /** The servers that vote only for the time of the recovery. */
-    private Set<ServerName> guests() {
-        var guests = new TreeSet<>(facts.runningGuests());
-        guests.addAll(ServerModel.names(choice.starts()));
-        return guests;
+    /** Waits for those of an arbiter's streams that have enough other servers to become fully replicated. */
+    private void awaitStreamsHeldBy(ServerName arbiter) {
+        String reason = arbiter
+                + " leaves the cluster and holds a copy of this stream. First, the other servers must have all its"
+                + " messages.";
+        context.streams(stream -> stream.holders().contains(arbiter))
+                .filter(stream -> !stream.isDegraded() || decisions.refills().contains(stream))
+                .forEach(stream -> awaitWithoutLostPeers(stream, reason));
     }
 
-    private void leaders() {
-        moves.keySet().forEach(this::leaderHome);
-        boolean moved = order != Order.STAND_INS && !guests().isEmpty();
-        List<ServerName> home = facts.preferredLeaders(facts.survivors);
-        if (!moved && !facts.sharesMetaGroup() && (order == Order.STAND_INS || home.size() < facts.survivors.size())) {
-            steps.moveMetaLeader(home, "lead-meta").because("Leaders move last, to their preferred site.");
+    /** Returns the arbiters that already run and those that this plan starts. Do not call it if stand-ins are used. */
+    private Set<ServerName> temporaryArbiters() {
+        var arbiters = new TreeSet<>(context.runningArbiters());
+        arbiters.addAll(ServerModel.names(quorumChoice.standbys()));
+        return arbiters;
+    }
+
+    private void moveLeaders() {
+        decisions.moves().keySet().forEach(this::moveLeaderToPreferredSite);
+        List<ServerName> preferred = context.preferredLeaders(context.survivors());
+        // A stand-in may have won the election. If there are arbiters, the leader has moved before their removal.
+        boolean mayLeadElsewhere = order == RecoveryOrder.STAND_INS
+                || (temporaryArbiters().isEmpty()
+                        && preferred.size() < context.survivors().size());
+        if (mayLeadElsewhere && !context.sharesMetaGroup()) {
+            steps.cluster()
+                    .moveMetaLeader(preferred, "lead-meta")
+                    .addWithReason("Leaders move last, to their preferred site.");
+        }
+    }
+
+    private void addWarnings() {
+        PlacementWarnings.describeManualFailback(context, decisions.moves().keySet(), "plan restore")
+                .ifPresent(findings::addWarning);
+        addCommonWarnings();
+        if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
+            findings.addWarning("Once there is a leader, `apply` looks for streams without a copy before it removes any"
+                    + " server. If there are any that this loss report does not name, it stops. Then make a new plan,"
+                    + " which continues from there.");
+        }
+        for (String unusableBackup : context.input().unused()) {
+            findings.warn("A backup cannot be used, so what only it contains does not come back: %s", unusableBackup);
+        }
+        List<String> singleReplicaStreams = context.streams(
+                        stream -> !stream.isDegraded() && stream.impact() == LossEntry.Fate.SINGLE_ALIVE)
+                .map(stream -> stream.id().path())
+                .toList();
+        if (!singleReplicaStreams.isEmpty()) {
+            findings.warn("""
+                    %s [stream has|streams have] a single replica, on a survivor, and [is|are] not affected; no other server has
+                    [it|them]: %s.""", singleReplicaStreams.size(), singleReplicaStreams);
+        }
+        if (order == RecoveryOrder.STAND_INS) {
+            STAND_IN_WARNINGS.forEach(findings::addWarning);
         }
     }
 }

@@ -10,121 +10,132 @@ import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.SiteSpread;
+import io.stretchc.recovery.plan.context.TagLists;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Lends tags to servers, and knows which servers a stream can be given then. */
-public final class TemporaryTagAllocator {
-    private final PlanningContext facts;
-    private final PlacementSearch homes;
-    private final SortedMap<ServerName, List<String>> tags = new TreeMap<>();
-    private final SortedMap<ServerName, List<String>> lent = new TreeMap<>();
-    private final PlacementSearch able;
-    private final SortedMap<ServerName, Integer> load = new TreeMap<>();
+/**
+ * Allocates temporary tags. A spare server that gets the placement tags of a stream can replace one of its dead peers,
+ * so that only one replica is copied instead of the entire stream. A plan that moves streams home removes the tags.
+ */
+final class TemporaryTagAllocator {
+    private final PlanningContext context;
 
-    TemporaryTagAllocator(PlanningContext facts, PlacementSearch homes) {
-        this.facts = facts;
-        this.homes = homes;
-        able = new PlacementSearch(facts, tags);
-        facts.reachableMembers().forEach(n -> tags.put(n, facts.tagsOf(n)));
-        tags.keySet().removeAll(facts.reachableArbiters());
-        facts.streams().forEach(f -> f.peers().forEach(this::counts));
+    /** The reachable members except arbiters, with their own and their temporary tags. */
+    private final PlacementSearch hosts;
+
+    private final SortedMap<ServerName, List<String>> temporaryTags = new TreeMap<>();
+    private final Map<ServerName, Integer> replicaCounts = new HashMap<>();
+
+    TemporaryTagAllocator(PlanningContext context) {
+        this.context = context;
+        hosts = new PlacementSearch(context, new TreeMap<>());
+        for (ServerName server : Lists.without(context.reachableMembers(), context.reachableArbiters())) {
+            hosts.putHost(server, context.tagsOf(server));
+        }
+        context.streams().forEach(stream -> stream.peers().forEach(this::countReplica));
     }
 
-    /** The wanted tags that a server lacks. */
-    public static List<String> lacking(List<String> has, List<String> wanted) {
-        List<String> folded = Tag.folded(has);
-        return wanted.stream().filter(t -> !folded.contains(Tag.fold(t))).toList();
-    }
-
-    /** The tags of a server, and those that it lacks. */
-    public static List<String> union(List<String> has, List<String> wanted) {
-        return Lists.with(has, lacking(has, wanted));
-    }
-
-    /** Servers that the meta leader could add to these members: they have the tags, and a unique tag of their own. */
-    List<ServerName> candidates(List<String> wanted, Collection<ServerName> stay, Collection<ServerName> not) {
-        return Lists.without(able.candidates(wanted, stay), not);
+    /** Returns the servers that the meta leader could add to the staying peers, counting temporary tags. */
+    List<ServerName> candidates(
+            List<String> tags, Collection<ServerName> stayingPeers, Collection<ServerName> excluded) {
+        return Lists.without(hosts.candidates(tags, stayingPeers), excluded);
     }
 
     /**
-     * Servers of the placement's fallbacks that could be lent the missing tags, the best first: those that put the fewest replicas into one site, then in the order of the fallbacks, then those in the site of the silent server, then those with the fewest replicas.
+     * Returns the servers in the placement's fallbacks that could get the wanted tags, the best first. The criteria are:
+     * the fewest replicas in one site, the order of the fallbacks, the site of the dead peer, and the lowest load.
      */
-    List<ServerName> spares(Placement from, List<String> wanted, Collection<ServerName> stay, List<ServerName> dead) {
-        var spread = new SiteSpread(facts);
-        List<Placement> fallbacks = homes.fallbacks(from);
-        return candidates(List.of(), stay, dead).stream()
-                .filter(n -> ready(n, wanted) && order(n, fallbacks) >= 0)
-                .sorted(Comparator.comparing((ServerName n) -> spread.most(Lists.with(stay, List.of(n))))
-                        .thenComparing(n -> order(n, fallbacks))
-                        .thenComparing(n -> !facts.siteOf(n).equals(facts.siteOf(dead.get(0))))
-                        .thenComparing(n -> load.getOrDefault(n, 0))
-                        .thenComparing(n -> n))
+    List<ServerName> rankSpareServers(
+            Placement placement,
+            List<String> wantedTags,
+            Collection<ServerName> stayingPeers,
+            List<ServerName> deadPeers) {
+        var spread = new SiteSpread(context);
+        List<Placement> fallbacks = hosts.fallbacksOf(placement);
+        String siteOfDeadPeer = context.siteOf(deadPeers.get(0));
+        Comparator<ServerName> bestFirst = Comparator.comparing(
+                        (ServerName server) -> spread.maxPerSite(Lists.concat(stayingPeers, List.of(server))))
+                .thenComparing(server -> indexOfFallback(server, fallbacks))
+                .thenComparing(server -> !context.siteOf(server).equals(siteOfDeadPeer))
+                .thenComparing(server -> replicaCounts.getOrDefault(server, 0))
+                .thenComparing(Comparator.naturalOrder());
+        return candidates(List.of(), stayingPeers, deadPeers).stream()
+                .filter(server -> canReceive(server, wantedTags) && indexOfFallback(server, fallbacks) >= 0)
+                .sorted(bestFirst)
                 .toList();
     }
 
-    private boolean ready(ServerName name, List<String> wanted) {
-        List<String> lacking = lacking(tags.getOrDefault(name, List.of()), wanted);
-        return !lacking.isEmpty()
-                && lacking.stream().allMatch(facts::isAssignableTag)
-                && facts.model(name).filter(m -> !m.doubtful()).isPresent();
+    private boolean canReceive(ServerName server, List<String> wantedTags) {
+        List<String> missing = TagLists.missing(hosts.tagsOf(server), wantedTags);
+        return !missing.isEmpty()
+                && missing.stream().allMatch(context::isAssignableTag)
+                && context.model(server).filter(model -> !model.doubtful()).isPresent();
     }
 
-    /** The place of the first fallback that a server belongs to. */
-    private int order(ServerName name, List<Placement> fallbacks) {
-        List<String> has = tags.getOrDefault(name, List.of());
-        return fallbacks.indexOf(fallbacks.stream()
-                .filter(p -> !p.tags().isEmpty() && Tag.matches(has, p.tags()))
-                .findFirst()
-                .orElse(null));
+    /** Returns the index of the first fallback that a server matches, or -1. */
+    private int indexOfFallback(ServerName server, List<Placement> fallbacks) {
+        for (int i = 0; i < fallbacks.size(); i++) {
+            List<String> tags = fallbacks.get(i).tags();
+            if (!tags.isEmpty() && Tag.matches(hosts.tagsOf(server), tags)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
-    /** The name of that fallback. */
-    String through(ServerName name, Placement from) {
-        List<Placement> fallbacks = homes.fallbacks(from);
-        return fallbacks.get(order(name, fallbacks)).name().text();
+    /** Returns the name of the first fallback that a spare server matches. */
+    String fallbackNameOf(ServerName spareServer, Placement placement) {
+        List<Placement> fallbacks = hosts.fallbacksOf(placement);
+        return fallbacks.get(indexOfFallback(spareServer, fallbacks)).name().text();
     }
 
-    void lend(ServerName server, List<String> wanted) {
-        List<String> has = tags.getOrDefault(server, List.of());
-        lent.merge(server, lacking(has, wanted), Lists::with);
-        tags.put(server, union(has, wanted));
+    void assign(ServerName server, List<String> wantedTags) {
+        List<String> present = hosts.tagsOf(server);
+        temporaryTags.merge(server, TagLists.missing(present, wantedTags), Lists::concat);
+        hosts.putHost(server, TagLists.union(present, wantedTags));
     }
 
-    void counts(ServerName server) {
-        load.merge(server, 1, Integer::sum);
+    /** Adds a replica to the load of a server, so that later streams prefer other servers. */
+    void countReplica(ServerName server) {
+        replicaCounts.merge(server, 1, Integer::sum);
     }
 
-    /**
-     * Lends the tags that the streams of the plan need; tags that no stream needs in the end are not lent. They follow the tags of
-     * the topology, and those that the server ran with besides.
-     */
-    void steps(PlanBuilder steps) {
-        lent.forEach((server, given) -> {
-            ServerModel model = facts.model(server).orElseThrow();
-            String undo =
-                    "give it the tags of the topology again when no stream needs the lent ones: `stretchc plan fallback"
-                            + " --undo`";
-            steps.retag(model, union(model.tags(), tags.getOrDefault(server, List.of())), undo)
-                    .because("It is lent " + Messages.all(given)
+    /** Withdraws the temporary tags of all other servers, which no stream needs after all. */
+    void retainOnly(Collection<ServerName> neededServers) {
+        temporaryTags.keySet().retainAll(neededServers);
+    }
+
+    /** Adds a step for each server that gets temporary tags. It keeps its declared tags and those that it runs with. */
+    void addRetagSteps(PlanBuilder steps) {
+        String undo =
+                "give it the tags of the topology again when no stream needs the lent ones: `stretchc plan fallback"
+                        + " --undo`";
+        temporaryTags.forEach((server, added) -> {
+            ServerModel model = context.model(server).orElseThrow();
+            steps.servers()
+                    .retag(model, TagLists.union(model.tags(), hosts.tagsOf(server)), undo)
+                    .addWithReason("It is lent " + Messages.all(added)
                             + ", so that it can be given replicas. Its own tags stay, and none of its replicas moves.");
         });
     }
 
-    List<String> warnings() {
-        List<String> words = lent.entrySet().stream()
-                .map(e -> Messages.of(e.getKey()) + " (" + Messages.all(e.getValue()) + ")")
-                .toList();
-        return words.isEmpty() ? List.of() : List.of(Messages.text("""
-                Lent tags are in the configuration of %s, but not in the topology. Until they are given back, `compile` would
-                remove them, `verify` reports them, and new streams with these tags may be placed there too.""", String.join(", ", words)));
-    }
-
-    /** Cancels the lending to all servers but these: it turned out to be of no use. */
-    void keep(Collection<ServerName> used) {
-        lent.keySet().retainAll(used);
+    Optional<String> describeTemporaryTags() {
+        if (temporaryTags.isEmpty()) {
+            return Optional.empty();
+        }
+        String servers = temporaryTags.entrySet().stream()
+                .map(entry -> Messages.of(entry.getKey()) + " (" + Messages.all(entry.getValue()) + ")")
+                .collect(Collectors.joining(", "));
+        return Optional.of(Messages.text("""
+                    Lent tags are in the configuration of %s, but not in the topology. Until they are given back, `compile` would
+                    remove them, `verify` reports them, and new streams with these tags may be placed there too.""", servers));
     }
 }

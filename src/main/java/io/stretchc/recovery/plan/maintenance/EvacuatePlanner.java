@@ -9,130 +9,184 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.recovery.plan.context.QuorumChoice;
-import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Plans how servers of a healthy cluster are relieved, so that all of them can be stopped at once. They stay members and keep
- * their stores. Arbiters join while the meta group would lack its quorum without them. A stream leaves them if it would lack
- * its own quorum; otherwise only its leader does, which copies nothing.
+ * Plans how servers of a healthy cluster are drained, so that all of them can be stopped at once. They stay members and
+ * keep their stores.
+ *
+ * <ol>
+ *   <li>Check that all servers are reachable.
+ *   <li>Start arbiters if the meta group would otherwise lack its quorum. They can join only while it still has one.
+ *   <li>Cordon the drained servers, so that the following moves do not choose them.
+ *   <li>Take the streams off them that would lose their quorum: to other servers of the same placement if possible,
+ *       otherwise to a fallback.
+ *   <li>Move only the leaders of their other streams, which copies no data, and finally the meta leader.
+ * </ol>
  */
 public final class EvacuatePlanner extends AbstractScenarioPlanner {
-    private final List<ServerName> off;
-    private List<ServerModel> arbiters = List.of();
-    private final List<Runnable> streams = new ArrayList<>();
-    private final List<Runnable> leaders = new ArrayList<>();
-    private final List<StreamAssessment> moved = new ArrayList<>();
-    private final List<String> left = new ArrayList<>();
+    private final List<ServerName> drainedServers;
+    private final List<ServerModel> arbiters = new ArrayList<>();
 
-    public EvacuatePlanner(PlanningContext facts, Scenario scenario) {
-        super(facts, scenario, ReturningServers.NONE, new TreeMap<>());
-        off = facts.filterReachable(scenario.servers());
-        facts.reachableServers.forEach((name, state) -> natives.put(name, state.tags()));
-        natives.keySet().removeAll(off);
+    /** The streams that leave the drained servers, with their fallback tags; no value if they keep their placement. */
+    private final Map<StreamAssessment, Optional<List<String>>> leavingStreams = new LinkedHashMap<>();
+
+    /** The streams that keep their replicas, with the candidates for their leader. */
+    private final Map<StreamAssessment, List<ServerName>> leaderMoves = new LinkedHashMap<>();
+
+    public EvacuatePlanner(PlanningContext context, Scenario.Evacuate scenario) {
+        super(context, scenario, hostTagsWithout(context, scenario.servers()));
+        drainedServers = context.filterReachable(scenario.servers());
+    }
+
+    private static SortedMap<ServerName, List<String>> hostTagsWithout(
+            PlanningContext context, List<ServerName> drained) {
+        var hosts = new TreeMap<ServerName, List<String>>();
+        context.reachableServers().forEach((name, state) -> hosts.put(name, state.tags()));
+        drained.forEach(hosts::remove);
+        return hosts;
     }
 
     @Override
-    public void decide() {
-        arbiters = arbiters();
-        facts.streams().forEach(this::stream);
+    protected void decide() {
+        chooseArbiters();
+        context.streams().forEach(this::decideForStream);
+    }
+
+    private void chooseArbiters() {
+        int groupSize = context.countVotes(context.metaMembers());
+        int remainingVotes = context.countVotes(Lists.without(context.metaMembers(), drainedServers));
+        int needed = Technique.ARBITER.serversNeeded(context.version(), groupSize, remainingVotes);
+        List<String> drainedSites = drainedServers.stream().map(context::siteOf).toList();
+        context.cluster().reserves(Role.ARBITER).stream()
+                .filter(arbiter ->
+                        !drainedSites.contains(context.siteOf(arbiter.name())) && !context.isReachable(arbiter.name()))
+                .limit(needed)
+                .forEach(arbiters::add);
+        if (arbiters.size() < needed) {
+            findings.refuse(
+                    Reason.NOWHERE_TO_GO, """
+                    Without %s, the meta group has %s of %s members, which is no quorum. It takes %s
+                    [arbiter|arbiters] in another site, and the topology has %s.
+
+                    Declare them (`arbiters` of a site), or stop fewer servers at a time: `stretchc ok-to-stop --max`
+                    says how many.""", drainedServers, remainingVotes, groupSize, needed, arbiters.size());
+        }
+    }
+
+    private void decideForStream(StreamAssessment stream) {
+        List<ServerName> drainedHolders = drainedHolders(stream);
+        if (drainedHolders.isEmpty()) {
+            return;
+        }
+        List<ServerName> stayingHolders = Lists.without(stream.holders(), drainedServers).stream()
+                .sorted()
+                .toList();
+        if (stream.replicas() > 2 && stayingHolders.size() >= Quorum.of(stream.replicas())) {
+            List<ServerName> preferred = placements.inPreferredSite(stream.state(), stayingHolders);
+            leaderMoves.put(stream, preferred.isEmpty() ? stayingHolders : preferred);
+            return;
+        }
+        // A stream without tags gets a fallback placement anyway, from which a failback learns that it must spread it.
+        int spareServers = Lists.without(placements.candidates(stream.tags()), stream.holders())
+                .size();
+        if (spareServers >= drainedHolders.size() && !stream.tags().isEmpty()) {
+            leavingStreams.put(stream, Optional.empty());
+            return;
+        }
+        Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
+        if (fallbackTags.isPresent()) {
+            leavingStreams.put(stream, fallbackTags);
+        } else {
+            findings.refuse(Reason.NOWHERE_TO_GO, """
+                    The %s needs %s, and no placement has %s other servers.
+
+                    Stop fewer servers at a time, or give its placement a fallback.""", stream.label(), drainedHolders, stream.replicas());
+        }
+    }
+
+    private List<ServerName> drainedHolders(StreamAssessment stream) {
+        return drainedServers.stream().filter(stream.holders()::contains).toList();
     }
 
     @Override
-    public PlanResult way() {
-        steps.census(facts.reachableServers.keySet());
-        join(arbiters, "With its vote, the meta group keeps its quorum while the servers are stopped.");
-        off.forEach(steps::close);
-        streams.forEach(Runnable::run);
-        leaders.forEach(Runnable::run);
-        steps.moveMetaLeader(facts.preferredLeaders(natives.keySet()), "lead-meta")
-                .because("A server that is to be stopped must not lead.");
-        warn("""
-                When this plan is done, `stretchc ok-to-stop` says whether the servers can be stopped. When they run again, `stretchc
-                plan TOPOLOGY` brings back leaders, and the streams that are then not at their declared placement.""");
-        lonely();
-        homes.oneWay(moved, "plan failback").ifPresent(warnings::add);
-        warnOf("""
-                Replicas of %s move to other servers of the same placement, and `stretchc plan TOPOLOGY` leaves them there. If all
-                replicas of a stream are then in one site, `stretchc status` says so, and how to spread them.""", left);
-        return planned(
+    protected PlanResult buildSteps() {
+        steps.cluster().addPreflightCheck(context.reachableServers().keySet());
+        joinServers(arbiters, "With its vote, the meta group keeps its quorum while the servers are stopped.");
+        drainedServers.forEach(steps.servers()::addCordon);
+        var movedToFallback = new ArrayList<StreamAssessment>();
+        var movedWithinPlacement = new ArrayList<String>();
+        leavingStreams.forEach((stream, fallbackTags) -> {
+            if (fallbackTags.isPresent()) {
+                moves.move(
+                        stream,
+                        fallbackTags.get(),
+                        "The stream needs servers that are to be stopped, and too few others have its tags.");
+                movedToFallback.add(stream);
+            } else {
+                moves.drain(stream, drainedHolders(stream), "The stream needs a server that is to be stopped.");
+                movedWithinPlacement.add(stream.name());
+            }
+        });
+        leaderMoves.forEach((stream, candidates) -> steps.streams()
+                .moveLeader(stream.id(), candidates)
+                .addWithReason(
+                        "It keeps its quorum without these servers, and a server that is stopped must not lead."));
+        steps.cluster()
+                .moveMetaLeader(context.preferredLeaders(finalHosts()), "lead-meta")
+                .addWithReason("A server that is to be stopped must not lead.");
+
+        findings.warn("""
+                    When this plan is done, `stretchc ok-to-stop` says whether the servers can be stopped. When they run again, `stretchc
+                    plan TOPOLOGY` brings back leaders, and the streams that are then not at their declared placement.""");
+        warnAboutArbitersWithoutStandIn();
+        PlacementWarnings.describeManualFailback(context, movedToFallback, "plan failback")
+                .ifPresent(findings::addWarning);
+        if (!movedWithinPlacement.isEmpty()) {
+            findings.warn("""
+                    Replicas of %s move to other servers of the same placement, and `stretchc plan TOPOLOGY` leaves them there. If all
+                    replicas of a stream are then in one site, `stretchc status` says so, and how to spread them.""", movedWithinPlacement);
+        }
+        return finishIfNeeded(
                 "All servers answer, so everything moves with its quorum, and nothing is lost or copied without need.",
                 "No group needs these servers.");
     }
 
-    /** A site that is lost takes its arbiters with it, and some releases need a server in the place of every member. */
-    private void lonely() {
-        boolean all = EnumSet.of(Technique.NEW_SERVERS, Technique.STAND_INS).contains(Technique.bestOn(facts.version));
-        arbiters.stream()
-                .filter(a -> all
-                        && facts.cluster().reserves(Role.STAND_IN).stream()
-                                .noneMatch(r -> r.name().equals(a.name()) && !Objects.equals(r.site(), a.site())))
-                .forEach(a -> warn("""
-                        If the site `%s` is lost during the maintenance, nats-server %s needs a stand-in for `%s` too, and the
-                        topology declares none. To be prepared, add one under `stand_ins` of another site: %s.""", a.site(), facts.version, a.name(), QuorumChoice.declared(a.name())));
+    /** A lost site takes its arbiters with it, and some versions then need a server in the place of every member. */
+    private void warnAboutArbitersWithoutStandIn() {
+        Technique technique = Technique.bestOn(context.version());
+        if (technique != Technique.NEW_SERVERS && technique != Technique.STAND_INS) {
+            return;
+        }
+        for (ServerModel arbiter : arbiters) {
+            if (!hasStandInElsewhere(arbiter)) {
+                findings.warn(
+                        """
+                    If the site `%s` is lost during the maintenance, nats-server %s needs a stand-in for `%s` too, and the
+                    topology declares none. To be prepared, add one under `stand_ins` of another site: %s.""",
+                        arbiter.site(),
+                        context.version(),
+                        arbiter.name(),
+                        SuggestedCommands.standInDeclaration(arbiter.name()));
+            }
+        }
     }
 
-    /** The arbiters that must join, so that the meta group has its quorum while the servers are stopped. */
-    private List<ServerModel> arbiters() {
-        int size = facts.countVotes(facts.metaMembers);
-        int left = facts.countVotes(Lists.without(facts.metaMembers, off));
-        int more = Technique.ARBITER.serversNeeded(facts.version, size, left);
-        List<String> sites = off.stream().map(facts::siteOf).toList();
-        List<ServerModel> ready = facts.cluster().reserves(Role.ARBITER).stream()
-                .filter(a -> !sites.contains(facts.siteOf(a.name())) && !facts.isReachable(a.name()))
-                .limit(more)
-                .toList();
-        refuse(ready.size() < more, Reason.NOWHERE_TO_GO, """
-                Without %s, the meta group has %s of %s members, which is no quorum. It takes %s
-                [arbiter|arbiters] in another site, and the topology has %s.
-
-                Declare them (`arbiters` of a site), or stop fewer servers at a time: `stretchc ok-to-stop --max`
-                says how many.""", off, left, size, more, ready.size());
-        return ready;
-    }
-
-    private void stream(StreamAssessment fate) {
-        List<ServerName> leaving = off.stream().filter(fate.holders()::contains).toList();
-        if (leaving.isEmpty()) {
-            return;
-        }
-        List<String> tags = fate.tags();
-        List<ServerName> staying =
-                Lists.without(fate.holders(), off).stream().sorted().toList();
-        if (fate.replicas() > 2 && staying.size() >= Quorum.of(fate.replicas())) {
-            List<ServerName> home = homes.atHome(fate.stream(), staying);
-            leaders.add(() -> steps.moveStreamLeader(fate.id(), home.isEmpty() ? staying : home)
-                    .because("It keeps its quorum without these servers, and a server that is stopped must not lead."));
-            return;
-        }
-        int others = Lists.without(homes.candidates(tags), fate.holders()).size();
-        if (others >= leaving.size() && !tags.isEmpty()) { // else `plan failback` would not know that it must spread it
-            left.add(fate.name());
-            streams.add(() -> change.leave(fate, leaving, "The stream needs a server that is to be stopped."));
-            return;
-        }
-        Optional<List<String>> refuge =
-                homes.refuge(homes.placement(fate.stream()).orElse(null), fate.replicas());
-        if (refuge.isEmpty()) {
-            refuse(Reason.NOWHERE_TO_GO, """
-                    The %s needs %s, and no placement has %s other servers.
-
-                    Stop fewer servers at a time, or give its placement a fallback.""", fate.label(), leaving, fate.replicas());
-            return;
-        }
-        moved.add(fate);
-        streams.add(() -> change.move(
-                fate,
-                refuge.get(),
-                "The stream needs servers that are to be stopped, and too few others have its tags."));
+    private boolean hasStandInElsewhere(ServerModel arbiter) {
+        return context.cluster().reserves(Role.STAND_IN).stream()
+                .anyMatch(standIn ->
+                        standIn.name().equals(arbiter.name()) && !Objects.equals(standIn.site(), arbiter.site()));
     }
 }

@@ -16,211 +16,269 @@ import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans how all traces of former servers are removed. Streams and consumers that count a former server first get another one ({@code STREAM.PEER.REMOVE}; on 2.10.27 an update that changes nothing leaves the peer). Then the meta group removes former members, one at a time, and then servers that still run but are no longer needed are stopped.
+ * Plans the removal of {@link StalePeers}. It deletes no messages.
  *
- * <p>A peer whose name is unknown is addressed by its id. From 2.12.6 on, a stream accepts that (seen on 2.12.15 and 2.15.1); before, the answer is 400/10040 (2.10.27, 2.11.17), and the stream gets another server by the peer's removal from the meta group. If the peer is not a member any more, the stream moves to another placement, and back.
+ * <ol>
+ *   <li>Check which servers are reachable.
+ *   <li>Replace the stale peers of streams and consumers ({@code STREAM.PEER.REMOVE}; on 2.10.27, an update that changes
+ *       nothing keeps the peer). This comes first so that each new replica is complete before a member leaves.
+ *   <li>Remove the stale members from the meta group one at a time, and stop those that still run.
+ *   <li>Move leaders to their preferred sites, and verify the cluster.
+ * </ol>
+ *
+ * <p>A peer without a known name is addressed by its id. Streams accept that from 2.12.6 on (seen on 2.12.15 and
+ * 2.15.1); earlier versions reply with 400/10040 (2.10.27, 2.11.17). There, the peer's removal from the meta group gives
+ * the stream another server. If the peer is no longer a member, the stream moves to another placement and back.
  */
 public final class PurgePlanner extends AbstractScenarioPlanner {
-    private final StalePeers traces;
-    private final List<Peer> members;
-    private final Map<StreamAssessment, List<Peer>> streams = new LinkedHashMap<>();
-    private final Map<StreamAssessment, List<String>> detours = new LinkedHashMap<>();
-    private final List<String> gone = new ArrayList<>();
+    private final StalePeers stalePeers;
+    private final List<Peer> staleMembers;
+    private final List<ServerName> formerServers;
+    private final Map<StreamAssessment, List<Peer>> stalePeersByStream = new LinkedHashMap<>();
+    private final Map<StreamAssessment, List<String>> detours = new HashMap<>();
+    private final List<String> streamsWithoutSurvivor = new ArrayList<>();
 
-    public PurgePlanner(PlanningContext facts, Scenario scenario, StalePeers traces) {
-        super(facts, scenario, traces.leaving(), traces.leaving().natives(facts));
-        this.traces = traces;
-        members = traces.members();
+    public PurgePlanner(PlanningContext context, Scenario.Purge scenario, StalePeers stalePeers) {
+        super(context, scenario, finalHostTags(context, stalePeers));
+        this.stalePeers = stalePeers;
+        staleMembers = stalePeers.inMetaGroup();
+        formerServers = stalePeers.namedServers();
+    }
+
+    private static SortedMap<ServerName, List<String>> finalHostTags(PlanningContext context, StalePeers stalePeers) {
+        SortedMap<ServerName, List<String>> hosts = context.reachableMemberTags();
+        stalePeers.namedServers().forEach(hosts::remove);
+        return hosts;
     }
 
     @Override
-    public void decide() {
-        facts.streams().forEach(this::decide);
-        members.forEach(this::member);
-        absent();
+    protected List<ServerName> serversExpectedToBeDown() {
+        return formerServers;
     }
 
     @Override
-    public PlanResult way() {
-        steps.census(
-                List.of(), coming.former().stream().filter(n -> !facts.runs(n)).toList(), natives.keySet());
-        streams.forEach(this::replace);
-        members.stream().filter(p -> p.name() == null).forEach(this::remove);
-        leave(coming.former());
-        warnings();
-        return end(
-                !streams.isEmpty() || !members.isEmpty() || !traces.idle().isEmpty(),
-                "First streams replace former servers, then the meta group removes them, then those that still run are"
-                        + " stopped.",
-                "The members of the meta group are those of the topology, no stream and no consumer counts another server,"
-                        + " and no other server runs.");
+    protected void decide() {
+        context.streams().forEach(this::decideForStream);
+        staleMembers.forEach(this::checkMemberIsInactive);
+        checkNoStandbyIsNeeded();
     }
 
-    private void decide(StreamAssessment fate) {
-        List<Peer> peers = traces.of(fate);
+    private void decideForStream(StreamAssessment stream) {
+        List<Peer> peers = stalePeers.inStream(stream);
         if (peers.isEmpty()) {
             return;
         }
-        List<String> tags = fate.tags();
-        int places = homes.candidates(tags).size();
-        if (fate.hasNoSurvivor()) {
-            gone.add(fate.name());
-            losses.add(LossReport.entry(fate, false));
-        } else if (fate.minority() || fate.leader() == null) {
-            refuse(fate, Reason.UNFINISHED, """
+        int candidates = placements.candidates(stream.tags()).size();
+        if (stream.hasNoSurvivor()) {
+            streamsWithoutSurvivor.add(stream.name());
+            findings.addLoss(LossReport.forPermanentLoss(stream));
+        } else if (stream.hasLostQuorum() || stream.leader() == null) {
+            refuseForStream(stream, Reason.UNFINISHED, """
                     and has no majority without it.
 
                     Start the servers that hold it. If they are gone for good, name them: `stretchc plan --lost
                     SERVER,SERVER`.""");
-        } else if (peers.stream().map(Peer::name).toList().containsAll(fate.holders())) {
-            refuse(fate, Reason.SURVIVORS_MISSING, """
+        } else if (peers.stream().map(Peer::name).toList().containsAll(stream.holders())) {
+            refuseForStream(stream, Reason.SURVIVORS_MISSING, """
                     and no other server that answers has a copy of it.
 
                     Make %s a member again: `stretchc plan readmit --keep-stores`; or back the stream up and delete it
-                    first.""", fate.holders());
-        } else if (places < fate.replicas()) {
-            refuse(fate, Reason.NOWHERE_TO_GO, """
+                    first.""", stream.holders());
+        } else if (candidates < stream.replicas()) {
+            refuseForStream(stream, Reason.NOWHERE_TO_GO, """
                     and no other server of its placement can take the place: it needs %s, and there are %s (503/10075).
 
-                    Give it servers, or another placement: `stretchc plan fallback`.""", fate.replicas(), places);
-        } else if (mayComeBack(peers)) {
-            refuse(fate, Reason.NOT_BACK, """
+                    Give it servers, or another placement: `stretchc plan fallback`.""", stream.replicas(), candidates);
+        } else if (canBeChosenAgain(peers)) {
+            refuseForStream(stream, Reason.NOT_BACK, """
                     and the meta leader still counts one of them that does not answer as alive, as it does for 150 s to 240 s after a
                     kill: when another one leaves, it could be given the replica again.
 
                     Plan again in four minutes.""");
         } else {
-            streams.put(fate, peers);
-            if (peers.stream().anyMatch(p -> !callable(p) && !traces.member(p.id()))) {
-                homes.detour(tags, fate.replicas())
-                        .ifPresentOrElse(
-                                aside -> detours.put(fate, aside),
-                                () -> refuse(fate, Reason.NOWHERE_TO_GO, """
-                                whose name is unknown. nats-server %s cannot remove a peer from a stream by its id, and there is no
-                                other placement from which the stream could come back.
-
-                                Declare a placement with at least %s servers.""", facts.version, fate.replicas()));
+            stalePeersByStream.put(stream, peers);
+            if (peers.stream().anyMatch(peer -> !isAddressable(peer) && !stalePeers.isMetaMember(peer.id()))) {
+                decideDetour(stream);
             }
         }
     }
 
+    private void decideDetour(StreamAssessment stream) {
+        Optional<List<String>> detourTags = placements.findDetourTags(stream.tags(), stream.replicas());
+        if (detourTags.isPresent()) {
+            detours.put(stream, detourTags.get());
+        } else {
+            refuseForStream(stream, Reason.NOWHERE_TO_GO, """
+                    whose name is unknown. nats-server %s cannot remove a peer from a stream by its id, and there is no
+                    other placement from which the stream could come back.
+
+                    Declare a placement with at least %s servers.""", context.version(), stream.replicas());
+        }
+    }
+
+    /** Refuses with a sentence that begins by naming the stream and its stale peers, and that the template continues. */
     @FormatMethod
-    private void refuse(StreamAssessment fate, Reason reason, @FormatString String why, @Nullable Object... values) {
-        List<String> peers = traces.of(fate).stream().map(Peer::label).toList();
-        String counts = "The " + fate.label() + " counts " + Messages.all(peers) + ", ";
-        refuse(reason, "%s%s", counts, Messages.text(why, values));
+    private void refuseForStream(
+            StreamAssessment stream, Reason reason, @FormatString String template, @Nullable Object... values) {
+        List<String> peers =
+                stalePeers.inStream(stream).stream().map(Peer::label).toList();
+        findings.refuse(reason, "The %s counts %s, %s", stream.label(), peers, Messages.text(template, values));
     }
 
-    /** When several leave one after another, the first is a candidate for the place of the next until it counts as offline. */
-    private boolean mayComeBack(List<Peer> peers) {
+    /** If several dead peers leave in turn, one that is not yet marked as offline can be chosen to replace the next. */
+    private boolean canBeChosenAgain(List<Peer> peers) {
+        List<String> peerIds = peers.stream().map(Peer::id).toList();
         return peers.size() > 1
-                && facts.snapshot.meta().members().stream()
-                        .filter(m -> !m.now().offline() && (m.name() == null || !facts.isReachable(m.name())))
-                        .anyMatch(m -> peers.stream().anyMatch(p -> p.id().equals(m.peer())));
+                && context.snapshot().meta().members().stream()
+                        .filter(member -> member.name() == null || !context.isReachable(member.name()))
+                        .anyMatch(member -> !member.now().offline() && peerIds.contains(member.peer()));
     }
 
-    /** Returns whether the stream accepts the name or id by which the peer can be addressed. */
-    private boolean callable(Peer peer) {
-        return peer.name() != null || ServerFact.STREAM_PEER_REMOVED_BY_ID.isTrueFor(facts.version);
+    /** Returns whether a request to remove the peer from a stream can identify it, by name or by id. */
+    private boolean isAddressable(Peer peer) {
+        return peer.name() != null || ServerFact.STREAM_PEER_REMOVED_BY_ID.isTrueFor(context.version());
     }
 
-    /** Only reserves that are not needed and servers that do not take part may be removed. */
-    private void member(Peer peer) {
-        traces.state(peer)
-                .filter(s -> s.jetstream() != ServerState.JetStream.DISABLED && facts.roleOf(s.name()) == Role.SERVER)
-                .ifPresent(s -> refuse(Reason.STRANGER, """
-                        `%s` is a member of the meta group and answers, but the topology does not declare it.
+    /** A purge removes standbys and servers without JetStream, but never an ordinary member that works. */
+    private void checkMemberIsInactive(Peer member) {
+        ServerState server = stalePeers.findRunningServer(member).orElse(null);
+        if (server != null
+                && server.jetstream() != ServerState.JetStream.DISABLED
+                && context.roleOf(server.name()) == Role.SERVER) {
+            findings.refuse(Reason.STRANGER, """
+                    `%s` is a member of the meta group and answers, but the topology does not declare it.
 
-                        Add it to the topology, or stop it: a plan removes it when it does not answer.""", s.name()));
+                    Add it to the topology, or stop it: a plan removes it when it does not answer.""", server.name());
+        }
     }
 
-    /** While servers of the topology are missing, the quorum may depend on a reserve. */
-    private void absent() {
-        List<ServerName> absent = facts.declared().stream()
-                .filter(n -> !traces.member(n.peerId())
-                        || !facts.isReachable(n)
-                        || facts.standIns().contains(n))
+    /** While declared servers are missing, the quorum may depend on a standby. */
+    private void checkNoStandbyIsNeeded() {
+        Set<ServerName> standIns = context.runningStandIns();
+        List<ServerName> missing = context.declaredVoters().stream()
+                .filter(voter -> !stalePeers.isMetaMember(voter.peerId())
+                        || !context.isReachable(voter)
+                        || standIns.contains(voter))
                 .sorted()
                 .toList();
-        if (absent.isEmpty()) {
+        if (missing.isEmpty()) {
             return;
         }
-        String who = Messages.text("""
-                %s [is|are] missing as a member: no answer, not in the meta group, or a stand-in in its place.""", absent);
-        if (members.stream().anyMatch(p -> traces.state(p).isPresent())
-                || absent.stream().anyMatch(n -> facts.standIns().contains(n))) {
-            refuse(Reason.UNFINISHED, """
+        String problem = Messages.text("""
+                    %s [is|are] missing as a member: no answer, not in the meta group, or a stand-in in its place.""", missing);
+        boolean standbyRuns = staleMembers.stream()
+                        .anyMatch(member -> stalePeers.findRunningServer(member).isPresent())
+                || missing.stream().anyMatch(standIns::contains);
+        if (standbyRuns) {
+            findings.refuse(Reason.UNFINISHED, """
                     %s The reserve that stands in for it is still needed.
 
                     Bring it back: `stretchc plan restore`, `readmit` or `return`. Or update the topology to the
-                    servers that run: increase `generation` of the servers that were replaced by one.""", who);
+                    servers that run: increase `generation` of the servers that were replaced by one.""", problem);
         } else {
-            warn("%s The topology declares it: `stretchc plan readmit` makes a removed server a member again.", who);
+            findings.warn(
+                    "%s The topology declares it: `stretchc plan readmit` makes a removed server a member again.",
+                    problem);
         }
     }
 
-    private void replace(StreamAssessment fate, List<Peer> peers) {
-        List<String> aside = detours.get(fate);
-        List<Peer> called = peers.stream().filter(this::callable).toList();
-        if (aside != null) {
-            change.detour(
-                    fate,
-                    aside,
-                    "It counts a peer with an unknown name, and nats-server " + facts.version
+    @Override
+    protected PlanResult buildSteps() {
+        steps.cluster()
+                .addPreflightCheck(
+                        finalHosts(),
+                        formerServers.stream()
+                                .filter(server -> !context.isRunning(server))
+                                .toList());
+        stalePeersByStream.forEach(this::replaceStalePeers);
+        staleMembers.stream().filter(member -> member.name() == null).forEach(this::removeUnnamedMember);
+        removeServers(formerServers);
+        addWarnings();
+        boolean hasStalePeers = !stalePeersByStream.isEmpty()
+                || !staleMembers.isEmpty()
+                || !stalePeers.idleServers().isEmpty();
+        String strategy =
+                "First streams replace former servers, then the meta group removes them, then those that still run are"
+                        + " stopped.";
+        String nothingToDoReason =
+                "The members of the meta group are those of the topology, no stream and no consumer counts another"
+                        + " server, and no other server runs.";
+        // Misplaced leaders alone are no reason for a purge.
+        return finishWithLeadersAndVerification(
+                hasStalePeers ? LeaderScope.ALL : LeaderScope.INVOLVED_STREAMS, strategy, nothingToDoReason);
+    }
+
+    private void replaceStalePeers(StreamAssessment stream, List<Peer> peers) {
+        List<String> detourTags = detours.get(stream);
+        if (detourTags != null) {
+            moves.moveAwayAndBack(
+                    stream,
+                    detourTags,
+                    "It counts a peer with an unknown name, and nats-server " + context.version()
                             + " cannot remove a peer from a stream by its id.");
-        } else {
-            change.replace(
-                    fate,
-                    called,
-                    List.of(),
-                    peers.size() - called.size(),
-                    "nothing to undo: the peer no longer holds the stream",
-                    "It counts a server that no longer holds it. Another server of its placement takes the place;"
-                            + " no server leaves the meta group before that server has its copy.");
+            return;
         }
+        List<Peer> addressable = peers.stream().filter(this::isAddressable).toList();
+        String reason = "It counts a server that no longer holds it. Another server of its placement takes the place;"
+                + " no server leaves the meta group before that server has its copy.";
+        moves.replacePeers(
+                stream,
+                addressable,
+                List.of(),
+                peers.size() - addressable.size(),
+                "nothing to undo: the peer no longer holds the stream",
+                reason);
     }
 
-    /** Removes a member without a name, which gives the streams another server that do not accept its id. */
-    private void remove(Peer peer) {
-        steps.removeId(peer.id())
-                .because(
-                        "The topology does not declare it, and it does not answer. It counts for the quorum until it is removed."
-                                + " Members are removed one at a time, and each removal is confirmed in the leader's list.");
-        streams.forEach((fate, peers) -> {
-            List<Peer> left = peers.stream().filter(p -> !callable(p)).toList();
-            if (left.contains(peer) && !detours.containsKey(fate)) {
-                steps.awaitStream(fate, peer, left.size() - 1 - left.indexOf(peer))
-                        .because(
-                                "nats-server " + facts.version
-                                        + " cannot remove a peer from a stream by its id. The removal from the meta group gives"
-                                        + " the stream another server; no other member is removed before that server has its copy.");
+    /** Removes a member by its id, and waits for the streams that could not remove it themselves. */
+    private void removeUnnamedMember(Peer member) {
+        steps.cluster()
+                .removeUnnamedMember(member.id())
+                .addWithReason(
+                        "The topology does not declare it, and it does not answer. It counts for the quorum until it"
+                                + " is removed. Members are removed one at a time, and each removal is confirmed in the"
+                                + " leader's list.");
+        String reason = "nats-server " + context.version()
+                + " cannot remove a peer from a stream by its id. The removal from the meta group gives"
+                + " the stream another server; no other member is removed before that server has its copy.";
+        stalePeersByStream.forEach((stream, peers) -> {
+            List<Peer> unaddressable =
+                    peers.stream().filter(peer -> !isAddressable(peer)).toList();
+            if (unaddressable.contains(member) && !detours.containsKey(stream)) {
+                int deadPeersLeft = unaddressable.size() - 1 - unaddressable.indexOf(member);
+                steps.streams().awaitPeerReplaced(stream, member, deadPeersLeft).addWithReason(reason);
             }
         });
     }
 
-    private void warnings() {
-        gone(gone);
-        List<ServerName> stay = facts.filterReachable(natives.keySet());
-        // the connect URLs of a dead server were gone within 3 s (2.10.27); a route in a configuration was dialled once
-        // a second
-        // until the configuration without it was reloaded (2.10.27, 2.15.1)
-        String next = ServerFact.CONFIG_DIGEST.isTrueFor(facts.version)
-                ? "IV108 of `stretchc verify` names those of " + Messages.all(stay) + " that run another configuration."
-                : "nats-server " + facts.version + " does not report its configuration: look at the files of "
-                        + Messages.all(stay) + ".";
-        warn("""
-                What servers learned about former servers by gossip, such as connect URLs, disappears within seconds. A route in a
-                configuration does not: a server that has one keeps dialling it, and logs that it fails, until the server is reloaded
-                with the output of `stretchc compile`. %s""", next);
-        warn("""
-                The members remember a removed name, and its id stays in their logs until those are compacted; neither has any effect.
-                Snapshots and journals of stretchc mention former servers as long as you keep them, but no command reads them unless
-                you name them.""");
+    /**
+     * The connect URLs of a dead server were gone within 3 s (2.10.27). A configured route was dialled once a second until
+     * a configuration without it was loaded (2.10.27, 2.15.1).
+     */
+    private void addWarnings() {
+        warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);
+        String remainingServers = Messages.all(context.filterReachable(finalHosts()));
+        String howToCheck = ServerFact.CONFIG_DIGEST.isTrueFor(context.version())
+                ? "IV108 of `stretchc verify` names those of " + remainingServers + " that run another configuration."
+                : "nats-server " + context.version() + " does not report its configuration: look at the files of "
+                        + remainingServers + ".";
+        findings.warn("""
+                    What servers learned about former servers by gossip, such as connect URLs, disappears within seconds. A route in a
+                    configuration does not: a server that has one keeps dialling it, and logs that it fails, until the server is reloaded
+                    with the output of `stretchc compile`. %s""", howToCheck);
+        findings.warn("""
+                    The members remember a removed name, and its id stays in their logs until those are compacted; neither has any effect.
+                    Snapshots and journals of stretchc mention former servers as long as you keep them, but no command reads them unless
+                    you name them.""");
     }
 }

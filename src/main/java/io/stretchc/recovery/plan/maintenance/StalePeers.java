@@ -5,90 +5,95 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.StreamAssessment;
-import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.steps.Peer;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Traces of former servers: servers that the topology does not declare as running. */
+/** Finds what is left of former servers: peers and processes that the topology does not declare as voters. */
 public final class StalePeers {
-    private final PlanningContext facts;
-    private final Set<String> voters = new HashSet<>();
+    private final PlanningContext context;
+    private final Set<String> declaredPeerIds = new HashSet<>();
 
-    public StalePeers(PlanningContext facts) {
-        this.facts = facts;
-        facts.cluster().voters().forEach(v -> voters.add(v.name().peerId()));
+    public StalePeers(PlanningContext context) {
+        this.context = context;
+        context.declaredVoters().forEach(voter -> declaredPeerIds.add(voter.peerId()));
     }
 
     /**
-     * Members of the meta group that the topology does not declare, one by one. Where connected clusters share the group, a
-     * member that does not answer as one of this cluster can be theirs, and only a person knows.
+     * Returns the undeclared members of the meta group. If connected clusters share the group, only those count that run
+     * in this cluster: any other may belong to one of them, which only the operator knows.
      */
-    List<Peer> members() {
-        return facts.snapshot.meta().members().stream()
-                .filter(m -> !voters.contains(m.peer()))
-                .map(m -> new Peer(m.peer(), m.name()))
-                .filter(p -> !facts.sharesMetaGroup() || state(p).isPresent())
+    List<Peer> inMetaGroup() {
+        return undeclaredMembers()
+                .map(StalePeers::toPeer)
+                .filter(peer ->
+                        !context.sharesMetaGroup() || findRunningServer(peer).isPresent())
                 .toList();
     }
 
-    /** The names of former servers that do not answer, if a stream has lost its majority with them. */
-    public List<String> neededByStreams() {
-        List<Member> dead = facts.snapshot.meta().members().stream()
-                .filter(m -> !voters.contains(m.peer()) && m.name() != null)
-                .filter(m -> state(new Peer(m.peer(), m.name())).isEmpty())
+    /** Returns the peers of a stream or its consumers that are undeclared or not in the meta group, dead ones first. */
+    List<Peer> inStream(StreamAssessment stream) {
+        Stream<Member> consumerPeers =
+                stream.state().consumers().stream().flatMap(consumer -> consumer.members().stream());
+        return Stream.concat(stream.state().members().stream(), consumerPeers)
+                .filter(member -> !declaredPeerIds.contains(member.peer()) || !isMetaMember(member.peer()))
+                .sorted(Comparator.comparing(
+                                (Member member) -> member.name() != null && context.isReachable(member.name()))
+                        .thenComparing(Member::peer))
+                .map(StalePeers::toPeer)
+                .distinct()
                 .toList();
-        boolean needed = facts.streams(StreamAssessment::minority)
-                .flatMap(f -> f.stream().members().stream())
-                .anyMatch(m -> dead.stream().anyMatch(d -> d.peer().equals(m.peer())));
-        return needed ? dead.stream().map(Member::label).toList() : List.of();
     }
 
-    /** The server that answers as this peer, with JetStream on or off. */
-    Optional<ServerState> state(Peer peer) {
-        return facts.snapshot.members().stream()
-                .filter(s -> s.peer().equals(peer.id()))
+    /** Returns the undeclared servers and the stand-ins that run although they are not members. */
+    List<ServerName> idleServers() {
+        return context.findRunning(server -> !isMetaMember(server.peer())
+                && (!declaredPeerIds.contains(server.peer())
+                        || context.runningStandIns().contains(server.name())));
+    }
+
+    /** Returns the stale members with a known name and the idle servers, those that do not run first. */
+    List<ServerName> namedServers() {
+        Stream<ServerName> members = inMetaGroup().stream().flatMap(peer -> Stream.ofNullable(peer.name()));
+        return Stream.concat(members, idleServers().stream())
+                .distinct()
+                .sorted(Comparator.comparing(context::isRunning).thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    /** Returns the names of all dead undeclared members if a stream has lost its quorum with any of them, else none. */
+    public List<String> findDeadMembersBlockingQuorum() {
+        List<Member> deadMembers = undeclaredMembers()
+                .filter(member -> member.name() != null
+                        && findRunningServer(toPeer(member)).isEmpty())
+                .toList();
+        Set<String> deadPeerIds = deadMembers.stream().map(Member::peer).collect(Collectors.toSet());
+        boolean blocksQuorum = context.streams(StreamAssessment::hasLostQuorum)
+                .flatMap(stream -> stream.state().members().stream())
+                .anyMatch(member -> deadPeerIds.contains(member.peer()));
+        return blocksQuorum ? deadMembers.stream().map(Member::label).toList() : List.of();
+    }
+
+    Optional<ServerState> findRunningServer(Peer peer) {
+        return context.snapshot().members().stream()
+                .filter(server -> server.peer().equals(peer.id()))
                 .findFirst();
     }
 
-    boolean member(String id) {
-        return facts.snapshot.meta().counts(id);
+    boolean isMetaMember(String peerId) {
+        return context.snapshot().meta().counts(peerId);
     }
 
-    /** Peers that a stream or one of its consumers counts, and that are not members or should not be; silent ones first. */
-    List<Peer> of(StreamAssessment fate) {
-        return Stream.concat(
-                        fate.stream().members().stream(),
-                        fate.stream().consumers().stream().flatMap(c -> c.members().stream()))
-                .filter(m -> !voters.contains(m.peer()) || !member(m.peer()))
-                .sorted(Comparator.comparing((Member m) -> m.name() != null && facts.isReachable(m.name()))
-                        .thenComparing(Member::peer))
-                .map(m -> new Peer(m.peer(), m.name()))
-                .distinct()
-                .toList();
+    private Stream<Member> undeclaredMembers() {
+        return context.snapshot().meta().members().stream().filter(member -> !declaredPeerIds.contains(member.peer()));
     }
 
-    /** Servers that run in the cluster's network, belong to no group, and are not declared by the topology. */
-    List<ServerName> idle() {
-        return facts.snapshot.members().stream()
-                .filter(s -> !member(s.peer()))
-                .filter(s -> !voters.contains(s.peer()) || facts.standIns().contains(s.name()))
-                .map(ServerState::name)
-                .toList();
-    }
-
-    /** Former servers whose names are known: silent members, then those that run. */
-    ReturningServers leaving() {
-        List<ServerName> named = Stream.concat(
-                        members().stream().flatMap(p -> Stream.ofNullable(p.name())), idle().stream())
-                .distinct()
-                .sorted(Comparator.comparing(facts::runs).thenComparing(n -> n))
-                .toList();
-        return new ReturningServers(List.of(), List.of(), named, new TreeSet<>(), List.of());
+    private static Peer toPeer(Member member) {
+        return new Peer(member.peer(), member.name());
     }
 }

@@ -1,0 +1,79 @@
+package io.stretchc.recovery.plan.builder;
+
+import io.stretchc.cluster.status.Declared;
+import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.steps.ShellWord;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Warnings about streams that no plan can move back, because their home is neither declared nor recorded. */
+public final class PlacementWarnings {
+    private PlacementWarnings() {}
+
+    /** Describes the streams that an earlier failover may have moved and whose home is unknown, if there are any. */
+    public static Optional<String> describeUnknownHomes(
+            PlanningContext context, PlacementSearch placements, Collection<StreamAssessment> streams) {
+        List<StreamAssessment> affected = streams.stream()
+                .filter(stream ->
+                        placements.findHomeTags(stream).isEmpty() && placements.isFailoverTarget(stream.tags()))
+                .toList();
+        if (affected.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Messages.text("""
+                    The topology does not declare %s, and a recovery, an evacuation or a fallback may have moved [it. Its|them.
+                    Their] former placement is not recorded, so it stays as it is. To place a stream, declare it and use `stretchc
+                    plan home`, or use %s.""", names(affected), spreadCommand(context, affected)));
+    }
+
+    /**
+     * Describes how to move streams back manually if this plan moves them on a version that cannot record their home.
+     *
+     * @param failbackCommand the command that moves declared streams back
+     */
+    public static Optional<String> describeManualFailback(
+            PlanningContext context, Collection<StreamAssessment> movedStreams, String failbackCommand) {
+        boolean canRecordHome = StreamHome.noted(/* placed= */ false, context.version());
+        List<StreamAssessment> affected = movedStreams.stream()
+                .filter(stream -> !context.hasDeclaredPlacement(stream))
+                .toList();
+        if (canRecordHome || affected.isEmpty()) {
+            return Optional.empty();
+        }
+        String commands = affected.stream()
+                .map(stream -> moveBackCommand(context, stream))
+                .collect(Collectors.joining(", "));
+        return Optional.of(Messages.text("""
+                    `stretchc %s` leaves %s where this plan moves [it|them], since the topology does not declare [it|them].
+                    Afterwards, give [it its|them their] former placement again: %s.""", failbackCommand, names(affected), commands));
+    }
+
+    private static String moveBackCommand(PlanningContext context, StreamAssessment stream) {
+        return stream.tags().isEmpty()
+                ? spreadCommand(context, List.of(stream))
+                : editCommand(List.of(stream), stream.tags());
+    }
+
+    /** Returns a command that spreads streams over the sites, with a placeholder if no declared tags do that. */
+    private static String spreadCommand(PlanningContext context, List<StreamAssessment> streams) {
+        int replicas =
+                streams.stream().mapToInt(StreamAssessment::replicas).max().orElse(0);
+        return editCommand(
+                streams, context.declaredStreams().spreading(replicas).orElse(List.of("TAG")));
+    }
+
+    private static String editCommand(List<StreamAssessment> streams, List<String> tags) {
+        String name = streams.size() == 1 ? ShellWord.of(streams.get(0).name()) : "NAME";
+        return "`nats stream edit " + name + " " + Declared.options(tags) + "`";
+    }
+
+    private static List<String> names(List<StreamAssessment> streams) {
+        return streams.stream().map(StreamAssessment::name).toList();
+    }
+}

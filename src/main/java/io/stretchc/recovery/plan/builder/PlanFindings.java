@@ -1,0 +1,59 @@
+package io.stretchc.recovery.plan.builder;
+
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Refusal.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects what a planner tells the operator besides the steps: refusals, warnings and the loss report, in order. */
+public final class PlanFindings {
+    private final List<Refusal> refusals = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final List<LossEntry> losses = new ArrayList<>();
+
+    /** Adds a reason why there is no plan, from a template as in {@link Refusal#of}. It does not stop the caller. */
+    @FormatMethod
+    public void refuse(Reason reason, @FormatString String template, @Nullable Object... values) {
+        addRefusal(Refusal.of(reason, template, values));
+    }
+
+    public void addRefusal(Refusal refusal) {
+        refusals.add(refusal);
+    }
+
+    public boolean hasRefusals() {
+        return !refusals.isEmpty();
+    }
+
+    /** Adds a warning from a template as in {@link Messages#text}. */
+    @FormatMethod
+    public void warn(@FormatString String template, @Nullable Object... values) {
+        addWarning(Messages.text(template, values));
+    }
+
+    /** Adds a warning that is already formatted. */
+    public void addWarning(String warning) {
+        warnings.add(warning);
+    }
+
+    public void addLoss(LossEntry loss) {
+        losses.add(loss);
+    }
+
+    List<Refusal> refusals() {
+        return List.copyOf(refusals);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    List<LossEntry> losses() {
+        return List.copyOf(losses);
+    }
+}

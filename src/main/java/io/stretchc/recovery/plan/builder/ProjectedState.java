@@ -1,0 +1,166 @@
+package io.stretchc.recovery.plan.builder;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the steps built so far will have done to servers and streams. The step factories record each change, so that a
+ * later step gets conditions that fit the cluster at that point of the plan instead of the snapshot.
+ */
+public final class ProjectedState {
+    /** A step gives a stream these placement tags. */
+    record Move(StreamAssessment stream, List<String> tags) {}
+
+    private static final class StreamChanges {
+        /** The tags in the configuration after the last move; null if there was none. */
+        private @Nullable List<String> configuredTags;
+
+        /** The last non-empty tags: a stream whose placement is removed stays on the servers that they select. */
+        private @Nullable List<String> effectiveTags;
+
+        /** The number of replicas after the last scaling; null if there was none. */
+        private @Nullable Integer replicas;
+
+        private boolean scaledToOne;
+        private boolean finishesEarlierMove;
+        private final List<ServerName> removedPeers = new ArrayList<>();
+    }
+
+    private final StreamChanges unchanged = new StreamChanges();
+    private final Map<StreamId, StreamChanges> changesByStream = new HashMap<>();
+    private final List<Move> moves = new ArrayList<>();
+    private final Set<ServerName> restartedServers = new HashSet<>();
+    private final SortedMap<ServerName, List<String>> hostTags;
+
+    ProjectedState(PlanningContext context) {
+        hostTags = context.hostTags();
+    }
+
+    /** Returns whether any step changes the stream or waits for it. */
+    public boolean isInvolved(StreamAssessment stream) {
+        return changesByStream.containsKey(stream.id());
+    }
+
+    /** Returns whether the stream is moved, is scaled or loses a peer. */
+    public boolean hasNewPeers(StreamAssessment stream) {
+        return isMovedOrScaled(stream.id())
+                || !changesOf(stream.id()).removedPeers.isEmpty();
+    }
+
+    boolean isMovedOrScaled(StreamId stream) {
+        StreamChanges changes = changesOf(stream);
+        return changes.configuredTags != null || changes.replicas != null;
+    }
+
+    boolean isScaled(StreamAssessment stream) {
+        return changesOf(stream.id()).replicas != null;
+    }
+
+    /** Returns whether any step scales the stream to one replica, even temporarily. */
+    boolean isEverScaledToOne(StreamAssessment stream) {
+        return changesOf(stream.id()).scaledToOne;
+    }
+
+    /** Returns whether a step moves the stream to non-empty placement tags. */
+    boolean hasNewPlacement(StreamAssessment stream) {
+        return changesOf(stream.id()).effectiveTags != null;
+    }
+
+    /** Returns whether a step waits for a move that had begun before the plan. */
+    boolean finishesEarlierMove(StreamAssessment stream) {
+        return changesOf(stream.id()).finishesEarlierMove;
+    }
+
+    boolean hasLeft(ServerName peer, StreamAssessment stream) {
+        return changesOf(stream.id()).removedPeers.contains(peer);
+    }
+
+    boolean mayHaveNewLeader(StreamAssessment stream) {
+        return isInvolved(stream) || stream.holders().stream().anyMatch(restartedServers::contains);
+    }
+
+    /** Returns the tags that select the stream's servers. They outlast a move to an empty placement. */
+    List<String> effectiveTags(StreamAssessment stream) {
+        return Objects.requireNonNullElse(changesOf(stream.id()).effectiveTags, stream.tags());
+    }
+
+    List<String> configuredTags(StreamAssessment stream) {
+        return Objects.requireNonNullElse(changesOf(stream.id()).configuredTags, stream.tags());
+    }
+
+    int replicas(StreamAssessment stream) {
+        return Objects.requireNonNullElse(changesOf(stream.id()).replicas, stream.replicas());
+    }
+
+    List<Move> moves() {
+        return Collections.unmodifiableList(moves);
+    }
+
+    boolean isRestarted(ServerName server) {
+        return restartedServers.contains(server);
+    }
+
+    /** Returns the survivors and the servers that steps start or retag, without removed ones, with their tags. */
+    SortedMap<ServerName, List<String>> hostTags() {
+        return Collections.unmodifiableSortedMap(hostTags);
+    }
+
+    void recordMove(StreamAssessment stream, List<String> tags) {
+        StreamChanges changes = involve(stream);
+        changes.configuredTags = tags;
+        if (!tags.isEmpty()) {
+            changes.effectiveTags = tags;
+        }
+        moves.add(new Move(stream, tags));
+    }
+
+    void recordScaling(StreamAssessment stream, int replicas) {
+        StreamChanges changes = involve(stream);
+        changes.replicas = replicas;
+        changes.scaledToOne |= replicas == 1;
+    }
+
+    void recordPeerRemoval(StreamAssessment stream, ServerName peer) {
+        involve(stream).removedPeers.add(peer);
+    }
+
+    void recordWaitForEarlierMove(StreamAssessment stream) {
+        involve(stream).finishesEarlierMove = true;
+    }
+
+    void recordInvolvement(StreamAssessment stream) {
+        involve(stream);
+    }
+
+    void recordRestart(ServerName server) {
+        restartedServers.add(server);
+    }
+
+    void recordServerTags(ServerName server, List<String> tags) {
+        hostTags.put(server, tags);
+    }
+
+    void recordServerRemoval(ServerName server) {
+        hostTags.remove(server);
+    }
+
+    private StreamChanges involve(StreamAssessment stream) {
+        return changesByStream.computeIfAbsent(stream.id(), id -> new StreamChanges());
+    }
+
+    private StreamChanges changesOf(StreamId stream) {
+        return changesByStream.getOrDefault(stream, unchanged);
+    }
+}

@@ -1,0 +1,404 @@
+package io.stretchc.recovery.plan.builder;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamEditOptions;
+import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.Listing;
+import io.stretchc.recovery.steps.MetaCondition.KnownDead;
+import io.stretchc.recovery.steps.MetaCondition.MetaLed;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.CreateStream;
+import io.stretchc.recovery.steps.StreamAction.EditStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
+import io.stretchc.recovery.steps.StreamAction.RecreateStream;
+import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
+import io.stretchc.recovery.steps.StreamAction.RestoreStream;
+import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamCondition.CopyHeld;
+import io.stretchc.recovery.steps.StreamCondition.NothingHeld;
+import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
+import io.stretchc.recovery.steps.StreamCondition.StreamLed;
+import io.stretchc.recovery.steps.StreamCondition.StreamOff;
+import io.stretchc.recovery.steps.StreamCondition.StreamOffPeer;
+import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
+import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
+import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ServerFact;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates single steps for streams. {@link StreamMoves} combines them into safe sequences. */
+@CheckReturnValue
+public final class StreamSteps {
+    private static final String STEP_DOWN_COMMAND = "cluster step-down -f";
+    private static final String RETRY_ADVICE = "an answer that does not come in time is no failure: repeat the command";
+
+    private final PlanningContext context;
+    private final StepSequence sequence;
+    private final ProjectedState projected;
+    private final CliCommands commands;
+
+    /** The JSON configurations of the streams whose settings an earlier step edits. */
+    private final Map<StreamId, String> editedConfigs = new HashMap<>();
+
+    private boolean requiresOldValues;
+
+    StreamSteps(PlanningContext context, StepSequence sequence, ProjectedState projected, CliCommands commands) {
+        this.context = context;
+        this.sequence = sequence;
+        this.projected = projected;
+        this.commands = commands;
+    }
+
+    /**
+     * Gives every later move and scaling the value that it replaces as a precondition, so that the plan does not
+     * overwrite a change that was made after planning.
+     */
+    public void requireOldValues() {
+        requiresOldValues = true;
+    }
+
+    /** Returns a sentence with the old and the new value for a step's reason, if old values are required. */
+    String describeChange(String setting, String oldValue, String newValue) {
+        return requiresOldValues
+                ? " " + SettingChange.changed(setting, oldValue, newValue).told() + "."
+                : "";
+    }
+
+    // Changing the peers of a stream
+
+    /** Changes the placement tags, after which the meta leader moves the stream. The step does not wait for that. */
+    public StepDraft move(StreamAssessment stream, List<String> tags) {
+        StepDraft step = draft("move", new MoveStream(stream.id(), tags))
+                .requires(new MetaLed())
+                .requires(dataIsHeld(stream, null))
+                .requires(oldValueIfRequired(new StreamTagged(stream.id(), projected.configuredTags(stream))))
+                .ensures(new StreamTagged(stream.id(), tags))
+                .disruptive("give it its old placement again");
+        projected.recordMove(stream, tags);
+        ManualUpdate update = manualUpdate(stream);
+        List<String> tagOptions = tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags);
+        String cancelAdvice = stream.isMoving() ? describeCancellingMove(stream) : "";
+        return step.manually(
+                RETRY_ADVICE + cancelAdvice + update.remark(),
+                commands.forStream(stream.id(), "edit -f", Lists.concat(tagOptions, update.options())));
+    }
+
+    private String describeCancellingMove(StreamAssessment stream) {
+        String subject = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + stream.account() + "." + stream.name();
+        return "; if the answer has the code 10124, an earlier move is not finished: cancel it with `"
+                + commands.inSystemAccount("request", subject, "") + "`, and repeat the command";
+    }
+
+    /**
+     * Changes the number of replicas. The step does not wait for new replicas.
+     *
+     * @param deadPeers the unreachable peers to drop. The step waits until the meta leader marks them as offline, because
+     *     it may otherwise keep them instead of live peers
+     */
+    StepDraft scale(StreamAssessment stream, int replicas, List<ServerName> deadPeers) {
+        int oldReplicas = projected.replicas(stream);
+        StepDraft step = draft("scale", new ScaleStream(stream.id(), replicas))
+                .requires(new MetaLed(), new KnownDead(deadPeers))
+                .requires(dataIsHeld(stream, null))
+                .requires(oldValueIfRequired(new StreamScaled(stream.id(), oldReplicas)))
+                .ensures(new StreamScaled(stream.id(), replicas))
+                .disruptive("scale it to " + oldReplicas + " again");
+        projected.recordScaling(stream, replicas);
+        String waitAdvice = "";
+        if (!deadPeers.isEmpty()) {
+            waitAdvice = "before the command, wait until `nats server report jetstream` shows " + Listing.all(deadPeers)
+                    + " as offline; ";
+            step = step.timeout(StepTimeouts.OFFLINE_DETECTION_TIMEOUT);
+            if (stream.hasLostQuorum()) {
+                step = step.irreversible(); // It discards what only the dead majority had.
+            }
+        }
+        ManualUpdate update = manualUpdate(stream);
+        return step.manually(
+                waitAdvice + RETRY_ADVICE + update.remark(),
+                commands.forStream(stream.id(), "edit -f --replicas=" + replicas, update.options()));
+    }
+
+    /** Removes one peer from a stream and its consumers. The meta leader replaces it with another matching server. */
+    StepDraft replacePeer(StreamAssessment stream, Peer peer, List<Condition> preconditions, String undo) {
+        ServerName name = peer.name();
+        boolean reachable = name != null && context.isReachable(name);
+        List<Condition> dataIsSafe =
+                reachable && !stream.isDegraded() ? List.of(fullyReplicated(stream)) : dataIsHeld(stream, name);
+        if (name != null) {
+            projected.recordPeerRemoval(stream, name);
+        }
+        Condition peerIsGone = name != null && stream.peers().contains(name)
+                ? new StreamOff(stream.id(), List.of(name))
+                : new StreamOffPeer(stream.id(), peer.id());
+        String nameOrId = name == null ? peer.id() : name.text();
+        String stepDownAdvice = reachable
+                ? "if " + nameOrId + " leads the stream, first use `"
+                        + commands.forStream(stream.id(), STEP_DOWN_COMMAND) + "`; "
+                : "";
+        String failureAdvice = ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(context.version())
+                ? "is known yet: repeat the command"
+                : "was known, but this release removes the replica all the same: before the command, wait until all servers"
+                        + " know the tags";
+        String instruction = Messages.text("""
+                    %sthe stream and its consumers have no replica on %s any more; peer remap failed (10075) means that no server
+                    with its tags %s""", stepDownAdvice, nameOrId, failureAdvice);
+        return draft("remap", new RemoveStreamPeer(stream.id(), peer.id(), name))
+                .requires(new MetaLed())
+                .requires(preconditions)
+                .requires(dataIsSafe)
+                .ensures(peerIsGone)
+                .disruptive(undo)
+                .manually(
+                        instruction,
+                        commands.removeStreamPeer(stream.id(), nameOrId),
+                        commands.forStream(stream.id(), "info"));
+    }
+
+    public StepDraft moveLeader(StreamId stream, List<ServerName> candidates) {
+        boolean namesSuccessor =
+                ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(context.version()) && candidates.size() == 1;
+        String repeatAdvice = namesSuccessor ? "" : "repeat it until ";
+        List<String> options = namesSuccessor ? List.of("--preferred=" + candidates.get(0)) : List.of();
+        return draft("lead", new MoveStreamLeader(stream, candidates))
+                .ensures(new StreamLed(stream, candidates))
+                .disruptive("step down again")
+                .manually(
+                        repeatAdvice + "the leader is " + Listing.any(candidates),
+                        commands.forStream(stream, STEP_DOWN_COMMAND, options));
+    }
+
+    // Waiting
+
+    /** Waits until the stream has a leader and all its replicas are current. */
+    public StepDraft awaitReplication(StreamAssessment stream) {
+        return awaitReplication(stream, List.of());
+    }
+
+    /** Waits until the stream is fully replicated and has none of the former peers. */
+    public StepDraft awaitReplication(StreamAssessment stream, List<ServerName> formerPeers) {
+        return awaitReplication(stream, formerPeers, 0);
+    }
+
+    /**
+     * Waits until the stream has none of the former peers and its reachable replicas are current.
+     *
+     * @param deadPeersLeft the number of unreachable peers that later steps replace
+     */
+    StepDraft awaitReplication(StreamAssessment stream, List<ServerName> formerPeers, int deadPeersLeft) {
+        return await(stream, deadPeersLeft)
+                .ensures(replicatedExcept(stream, deadPeersLeft), new StreamOff(stream.id(), formerPeers));
+    }
+
+    /** Waits until a peer, identified by its id, has left the stream and its consumers, and has been replaced. */
+    public StepDraft awaitPeerReplaced(StreamAssessment stream, Peer formerPeer, int deadPeersLeft) {
+        return await(stream, deadPeersLeft)
+                .ensures(replicatedExcept(stream, deadPeersLeft), new StreamOffPeer(stream.id(), formerPeer.id()));
+    }
+
+    /**
+     * Waits until a stream that was moving before the loss has a leader, and its messages on all reachable peers. That
+     * move may finish meanwhile and take the stream off its present holders.
+     */
+    public StepDraft awaitEarlierMove(StreamAssessment stream) {
+        projected.recordWaitForEarlierMove(stream);
+        return await(stream, 0).ensures(currentExcept(stream, 1));
+    }
+
+    private StepDraft await(StreamAssessment stream, int deadPeersLeft) {
+        projected.recordInvolvement(stream);
+        int replicas = projected.replicas(stream);
+        String expectation =
+                describeReplicas(replicas, deadPeersLeft) + ", last sequence " + stream.lastSequence() + " or later";
+        return draft("await", new AwaitStream(stream.id(), replicas, deadPeersLeft))
+                .timeout(AwaitStream.limit(stream.bytes()))
+                .manually(expectation, commands.forStream(stream.id(), "info"));
+    }
+
+    private static String describeReplicas(int replicas, int deadPeers) {
+        if (deadPeers > 0) {
+            return (replicas - deadPeers) + " of " + replicas
+                    + " replicas current, the others on servers that do not answer";
+        }
+        return replicas == 1 ? "1 replica" : replicas + " replicas, all current";
+    }
+
+    // Creating and editing
+
+    public StepDraft create(StreamSpec spec, List<String> tags) {
+        var stream = StreamId.of(spec);
+        return draft("create", new CreateStream(stream, spec.replicas(), tags))
+                .requires(new MetaLed())
+                .ensures(new StreamWhole(stream, spec.replicas(), 0))
+                .safe("delete it, if nothing was written to it yet")
+                .manually("an answer without \"error\"", commands.createStream(stream, StreamRequest.of(spec, tags)));
+    }
+
+    /** Deletes a stream that has no messages on any reachable server, and creates it empty. */
+    public StepDraft recreate(StreamId stream, int replicas, List<String> tags) {
+        return draft("recreate", new RecreateStream(stream, tags))
+                .requires(new MetaLed(), new NothingHeld(stream))
+                .ensures(new StreamTagged(stream, tags), new StreamWhole(stream, replicas, 0))
+                .irreversible()
+                .manually(
+                        "if the stream has no message, create it with its configuration in the topology, and these tags",
+                        commands.forStream(stream, "info"),
+                        commands.forStream(stream, "rm -f"));
+    }
+
+    /** Restores a stream from a backup, provided that it has no messages on any reachable server. */
+    public StepDraft restore(StreamId stream, int replicas, List<String> tags, Backup backup) {
+        String expectation = "only if the stream has no message before; afterwards it has "
+                + Messages.count(backup.messages(), "message") + ", last sequence " + backup.lastSequence()
+                + "; the path is relative to the directory of the backups";
+        String restoreCommand = commands.inAccount(
+                stream.account(), "restore --replicas=" + replicas, CliCommands.tagOptions(tags), backup.path());
+        return draft("restore", new RestoreStream(stream, replicas, tags, backup))
+                .requires(new MetaLed(), new NothingHeld(stream))
+                .ensures(new StreamTagged(stream, tags), new StreamWhole(stream, replicas, backup.lastSequence()))
+                .timeout(StepTimeouts.forRestore(backup))
+                .irreversible()
+                .manually(
+                        expectation,
+                        commands.forStream(stream, "info"),
+                        commands.forStream(stream, "rm -f"),
+                        restoreCommand);
+    }
+
+    /** Changes settings other than the placement and the number of replicas. The caller sets the risk. */
+    public StepDraft edit(StreamAssessment stream, List<StreamSettingChange> changes) {
+        String editedConfig = StreamEdit.apply(stream.state().config().json(), changes);
+        editedConfigs.put(stream.id(), editedConfig);
+        // If a later step scales the stream, a resumed plan may find it with either number of replicas.
+        int finalReplicas =
+                context.declarationOf(stream).map(StreamSpec::replicas).orElse(stream.replicas());
+        Condition healthy = finalReplicas == stream.replicas()
+                ? fullyReplicated(stream)
+                : new StreamCurrent(stream.id(), Math.min(finalReplicas, stream.replicas()), stream.lastSequence());
+        StepDraft step = draft("edit", EditStream.of(stream.id(), changes))
+                .requires(new MetaLed())
+                .ensures(healthy);
+        Optional<List<String>> editOptions = StreamEditOptions.of(changes);
+        if (editOptions.isEmpty()) {
+            return step.manually(ManualUpdate.describeInteractiveEdit(
+                    commands.forStream(stream.id(), "edit --interactive"), changes));
+        }
+        List<String> options = Lists.concat(
+                        editOptions.get(), ManualUpdate.preserving(editedConfig).options())
+                .stream()
+                .distinct()
+                .toList();
+        return step.manually(
+                "the command lists these changes and no others", commands.forStream(stream.id(), "edit -f", options));
+    }
+
+    // Mirrors and sourcing streams
+
+    /** Adds a step-down of the streams that copy from an origin but have lost contact with it. */
+    public void addResumeStalledCopies(StreamId origin, List<String> copyingStreams) {
+        resumeCopying(origin, copyingStreams)
+                .ensures(new StreamCurrent(origin, 1, 0))
+                .addWithReason(
+                        "These streams copy from it. Their leaders have not heard of it, although it has a leader. New"
+                                + " leaders ask it at once.");
+    }
+
+    /** Adds a step-down of a mirror or sourcing stream that may have stopped copying when it was scaled up. */
+    void addResumeAfterScaleUp(StreamAssessment stream) {
+        resumeCopying(stream.id(), List.of(stream.name()))
+                .ensures(fullyReplicated(stream))
+                .addWithReason(
+                        "While messages arrive, it stops copying when it gets its second replica. Another leader copies again.");
+    }
+
+    /** Makes the leaders of copying streams step down, because a new leader contacts its origin immediately. */
+    StepDraft resumeCopying(StreamId origin, List<String> copyingStreams) {
+        String[] stepDowns = copyingStreams.stream()
+                .map(name -> commands.forStream(new StreamId(origin.account(), name), STEP_DOWN_COMMAND))
+                .toArray(String[]::new);
+        return draft("resume", new ResumeCopying(origin, copyingStreams))
+                .requires(new MetaLed())
+                .disruptive("nothing to undo")
+                .manually("each of these streams has a leader again", stepDowns);
+    }
+
+    // Conditions
+
+    /**
+     * Returns the precondition that protects the messages of a stream while its peers change: an original holder that
+     * stays must still have them. After a move or scaling the holders are unknown, so the replicas must be current.
+     *
+     * @param leavingPeer the peer that this step removes, if any
+     */
+    private List<Condition> dataIsHeld(StreamAssessment stream, @Nullable ServerName leavingPeer) {
+        projected.recordInvolvement(stream);
+        if (projected.isMovedOrScaled(stream.id())) {
+            return List.of(fullyReplicated(stream));
+        }
+        if (projected.finishesEarlierMove(stream)) {
+            return List.of(currentExcept(stream, 1));
+        }
+        for (ServerName holder : stream.holders()) {
+            if (!holder.equals(leavingPeer) && !projected.hasLeft(holder, stream)) {
+                return List.of(new CopyHeld(stream.id(), holder, stream.lastSequence()));
+            }
+        }
+        return List.of();
+    }
+
+    private Condition replicatedExcept(StreamAssessment stream, int deadPeers) {
+        return deadPeers > 0 ? currentExcept(stream, deadPeers) : fullyReplicated(stream);
+    }
+
+    private Condition fullyReplicated(StreamAssessment stream) {
+        long lastSequence = stream.orphanedReplica().map(Copy::lastSequence).orElse(stream.lastSequence());
+        return new StreamWhole(stream.id(), projected.replicas(stream), lastSequence);
+    }
+
+    /** Returns the condition that all replicas are current, except for this many on unreachable peers. */
+    static Condition currentExcept(StreamAssessment stream, int deadPeers) {
+        return new StreamCurrent(stream.id(), Math.max(1, stream.replicas() - deadPeers), stream.lastSequence());
+    }
+
+    private List<Condition> oldValueIfRequired(Condition oldValue) {
+        return requiresOldValues ? List.of(oldValue) : List.of();
+    }
+
+    /** Returns what {@code nats stream edit} needs for the move or scaling that was recorded last. */
+    private ManualUpdate manualUpdate(StreamAssessment stream) {
+        String config =
+                editedConfigs.getOrDefault(stream.id(), stream.state().config().json());
+        boolean recordsHome = StreamHome.noted(context.hasDeclaredPlacement(stream), context.version());
+        if (config.isEmpty() || !recordsHome) {
+            return ManualUpdate.preserving(config);
+        }
+        return ManualUpdate.recordingHome(config, projected.effectiveTags(stream), projected.replicas(stream));
+    }
+
+    private StepDraft draft(String verb, StreamAction action) {
+        return sequence.draft(
+                verb + "-" + action.stream().account() + "-" + action.stream().name(), action);
+    }
+}

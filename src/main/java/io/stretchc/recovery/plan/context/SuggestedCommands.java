@@ -1,0 +1,38 @@
+package io.stretchc.recovery.plan.context;
+
+import io.stretchc.language.diag.Messages;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.steps.ShellWord;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Formats the commands and topology lines that refusals and warnings suggest to the operator. */
+public final class SuggestedCommands {
+    private SuggestedCommands() {}
+
+    /** Formats {@code stretchc plan} with its arguments and the names of servers or sites, in backticks. */
+    public static String plan(String arguments, Collection<?> names) {
+        String quotedNames =
+                names.stream().map(name -> " " + ShellWord.of(name.toString())).collect(Collectors.joining());
+        return "`stretchc plan " + arguments + quotedNames + "`";
+    }
+
+    /** Formats {@code stretchc plan} with its arguments and the site that the plan is about. */
+    public static String planForSite(String arguments, PlanningContext context) {
+        return plan(arguments, List.of(context.site()));
+    }
+
+    /** Returns the advice to fail over from the site before it is restored. */
+    public static String failOverFirst(PlanningContext context) {
+        boolean noneRemoved = context.metaMembers().containsAll(context.declaredVotersInSite());
+        String alternative = noneRemoved ? "; or, if it was only away, " + planForSite("--away", context) : "";
+        return "Give the site up first: " + planForSite("--lost", context) + alternative + ".";
+    }
+
+    /** Formats the topology line that declares a stand-in for a server. */
+    public static String standInDeclaration(ServerName server) {
+        return "`- { for: " + Messages.plain(server.text()) + ", ports: { client: PORT, cluster: PORT } }`";
+    }
+}
