@@ -209,7 +209,8 @@ public final class ApplyRun {
     }
 
     /**
-     * Refuses a stale plan. If the cluster shows an earlier run whose journal is missing, adds that run to the progress.
+     * Refuses a stale plan. If the cluster shows an earlier run whose journal is missing, adds that run to the
+     * progress.
      *
      * @return the reason why nothing is left to do; empty if the plan is to be applied
      */

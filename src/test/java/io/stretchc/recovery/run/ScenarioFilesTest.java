@@ -80,7 +80,7 @@ class ScenarioFilesTest {
         for (Step step : plan.steps()) {
             Action.Phase next = step.action().phase();
             if (next != phase) {
-                lines.add("-- " + next.name().toLowerCase(Locale.ROOT));
+                lines.add("-- " + phaseLabel(next));
                 phase = next;
             }
             lines.add(String.format(
@@ -101,5 +101,16 @@ class ScenarioFilesTest {
                     .containsExactlyInAnyOrderElementsOf(
                             files().map(a -> a.get()[2] + ".md").toList());
         }
+    }
+
+    /** The label in the golden files, which must not depend on the name of the constant. */
+    private static String phaseLabel(Action.Phase phase) {
+        return switch (phase) {
+            case CLUSTER -> "cluster";
+            case MOVE -> "move";
+            case RECREATE -> "recreate";
+            case RESTORE -> "restore";
+            case TRANSFER_LEADER -> "lead";
+        };
     }
 }
