@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * An entry of the loss report: what becomes of consumers whose copies are away although their stream has survivors.
+ * An entry of the loss report: consumers of one stream whose position is at risk.
  *
- * @param why the reason, as a sentence
+ * @param why the explanation, in sentences
  */
 public record ConsumerLoss(
         @JsonProperty("account") String account,
@@ -15,18 +15,18 @@ public record ConsumerLoss(
         @JsonProperty("fate") Fate fate,
         @JsonProperty("why") String why) {
 
-    /** What becomes of a consumer's position. */
+    /** What happens to a consumer's position. */
     public enum Fate {
-        /** It starts anew: what it had acknowledged may be delivered again. */
+        /** The consumer is reset to its deliver policy, so acknowledged messages may be delivered again. */
         @JsonProperty("lost")
         LOST,
         /** It is restored with its stream, at the position that the backup has. */
         @JsonProperty("goes_back")
         GOES_BACK,
-        /** A copy that answers has it, and goes with the stream. */
+        /** A surviving replica has the position and moves with the stream. */
         @JsonProperty("kept")
         KEPT,
-        /** It delivers nothing until its servers are back, with its position. */
+        /** The consumer keeps its position, but delivers nothing until its servers are back. */
         @JsonProperty("waits")
         WAITS
     }

@@ -10,14 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the loss report: what may be lost of a stream, and why.
+ * An entry of the loss report: the data of one stream that is at risk.
  *
- * @param survivors the servers that hold a copy
- * @param messages the number of messages in the fullest surviving copy
- * @param lastSequence the last sequence of that copy; messages acknowledged after it may be lost
- * @param why the reason, as a sentence
- * @param backup the backup that it comes back from; null when there is none
- * @param deleted the messages that a change of its settings deletes; null for every other entry
+ * @param survivors the reachable servers that hold a replica
+ * @param messages the number of messages in the best surviving replica
+ * @param lastSequence the last sequence of that replica; messages acknowledged after it may be lost
+ * @param why the explanation, in sentences
+ * @param backup the backup from which the plan restores the stream; null if there is none
+ * @param deleted the messages that a change of settings deletes; null for every other entry
  */
 public record LossEntry(
         @JsonProperty("account") String account,
@@ -55,23 +55,21 @@ public record LossEntry(
             @JsonProperty("messages") long messages,
             @JsonProperty("upper_bound") boolean upperBound) {}
 
-    /** An entry for a stream of which no server that answers has a copy. */
-    public static LossEntry gone(StreamId stream, int replicas, String why) {
+    /** Creates the entry for a stream of which no reachable server has a replica. */
+    public static LossEntry withoutSurvivor(StreamId stream, int replicas, String why) {
         return new LossEntry(stream.account(), stream.name(), Fate.of(0, replicas), List.of(), 0, 0, why, null);
     }
 
-    /** The stream that it is about. */
     public StreamId id() {
         return new StreamId(account, stream);
     }
 
-    /** The same entry with another reason. */
-    public LossEntry because(String reason) {
+    public LossEntry withReason(String reason) {
         return with(reason, backup);
     }
 
-    /** The same entry for a stream that is restored from a backup. */
-    public LossEntry from(Backup found) {
+    /** Returns this entry for the case that the plan restores the stream from a backup. */
+    public LossEntry restoredFrom(Backup found) {
         String back = "No copy is left. It comes back from " + found.sentence();
         return with(back + "; what was acknowledged after that is lost.", found);
     }
@@ -80,18 +78,18 @@ public record LossEntry(
         return new LossEntry(account, stream, fate, survivors, messages, lastSequence, reason, from, deleted);
     }
 
-    /** The fates of a stream's copies. */
+    /** The impact on a stream's data. */
     public enum Fate {
-        /** A majority is alive: no acknowledged message is lost. */
+        /** A majority of the replicas survives, so no acknowledged message is lost. */
         @JsonProperty("majority_alive")
         MAJORITY_ALIVE,
-        /** More than one copy is alive, but no majority: what the lost majority acknowledged without the survivors may be lost. */
+        /** Several replicas survive, but no majority. What only the lost majority acknowledged may be lost. */
         @JsonProperty("minority_alive")
         MINORITY_ALIVE,
-        /** One copy is alive: messages that it did not have yet may be lost. */
+        /** One replica of several survives. Messages that it had not received yet may be lost. */
         @JsonProperty("one_copy_alive")
         ONE_COPY_ALIVE,
-        /** No copy is alive: the whole stream is lost, unless there is a backup. */
+        /** No replica survives, so the stream is lost unless there is a backup. */
         @JsonProperty("none_alive")
         NONE_ALIVE,
         /** The stream has a single replica, which is alive. */
@@ -110,14 +108,18 @@ public record LossEntry(
         @JsonProperty("messages_deleted")
         MESSAGES_DELETED;
 
-        /** The fate of a stream of which so many members hold a copy and answer. */
-        public static Fate of(int held, int members) {
-            if (members == 1) {
-                return held > 0 ? SINGLE_ALIVE : SINGLE_LOST;
+        /** Classifies a stream by the number of its surviving replicas and the size of its Raft group. */
+        public static Fate of(int survivingReplicas, int groupSize) {
+            if (groupSize == 1) {
+                return survivingReplicas > 0 ? SINGLE_ALIVE : SINGLE_LOST;
             }
-            return held == 0
-                    ? NONE_ALIVE
-                    : held >= Quorum.of(members) ? MAJORITY_ALIVE : held == 1 ? ONE_COPY_ALIVE : MINORITY_ALIVE;
+            if (survivingReplicas == 0) {
+                return NONE_ALIVE;
+            }
+            if (survivingReplicas >= Quorum.of(groupSize)) {
+                return MAJORITY_ALIVE;
+            }
+            return survivingReplicas == 1 ? ONE_COPY_ALIVE : MINORITY_ALIVE;
         }
 
         /** Returns whether every acknowledged message is left. */
@@ -125,12 +127,12 @@ public record LossEntry(
             return this == MAJORITY_ALIVE || this == SINGLE_ALIVE || weaker();
         }
 
-        /** Returns whether nothing was lost, and a further loss would harm more than before. */
+        /** Returns whether no data is lost, but the stream tolerates fewer failures than before. */
         public boolean weaker() {
             return this == FEWER_SITES || this == FEWER_REPLICAS;
         }
 
-        /** Returns whether no copy is left. */
+        /** Returns whether no replica survives. */
         public boolean gone() {
             return this == NONE_ALIVE || this == SINGLE_LOST;
         }

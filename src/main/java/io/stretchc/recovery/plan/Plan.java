@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan: what is to be done, in order, and what it costs. The same inputs give the same plan.
+ * The ordered steps that achieve a scenario, with the data that they put at risk. It is the content of a plan file.
  *
  * @param cluster the name of the cluster as its servers report it
- * @param version the oldest version that answers, for which the plan is made
- * @param topology the topology that it was made from
- * @param snapshot the fingerprint of the snapshot that it was made from, which covers only stable facts
- * @param losses the loss report: every stream affected by the loss, by account and name
- * @param consumers the loss report of consumers, by account and stream
- * @param pointOfNoReturn the first step that cannot be undone; null when all can
- * @param warnings what to know before approving it
+ * @param version the oldest running version, for which the plan was created
+ * @param topology the topology that it was created from
+ * @param snapshot the fingerprint of the snapshot that it was created from, which covers only stable state
+ * @param losses the loss report for streams, ordered by account and name
+ * @param consumers the loss report for consumers, ordered by account and stream
+ * @param pointOfNoReturn the first irreversible step; null if there is none
+ * @param warnings what the operator must know before approving the plan
  */
 public record Plan(
         @JsonProperty("scenario") Scenario scenario,
@@ -37,7 +37,7 @@ public record Plan(
         @JsonProperty("point_of_no_return") @Nullable StepId pointOfNoReturn,
         @JsonProperty("warnings") @Key(mayBeEmpty = true) List<String> warnings,
         @JsonProperty("steps") @Key(mayBeEmpty = true) List<Step> steps) {
-    private static final int SHORT_ID = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     /**
      * The plan for a cluster that needs no change. Pipelines handle it like any other plan.
@@ -59,10 +59,10 @@ public record Plan(
                 List.of());
     }
 
-    /** The first digits of a plan's id, with which a person names it. */
+    /** Returns the abbreviation of a plan id that operators see and type. */
     public static String shortId(String id) {
         String digits = id.substring(id.indexOf(':') + 1);
-        return digits.substring(0, Math.min(SHORT_ID, digits.length()));
+        return digits.substring(0, Math.min(SHORT_ID_LENGTH, digits.length()));
     }
 
     /** Returns whether this step is the point of no return. */
@@ -75,12 +75,12 @@ public record Plan(
         return steps.isEmpty();
     }
 
-    /** The steps that cannot be undone. */
+    /** Returns the steps that cannot be undone. */
     public List<Step> irreversible() {
         return steps.stream().filter(s -> s.risk() == Risk.IRREVERSIBLE).toList();
     }
 
-    /** The sites that somebody must attest to be lost. */
+    /** Returns the sites whose loss the operator must confirm. */
     public List<SiteName> attested() {
         return steps.stream()
                 .filter(s -> s.action().evidence() == Action.Evidence.WORD)

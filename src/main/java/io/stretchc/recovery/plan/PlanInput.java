@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a plan.
+ * Everything besides the scenario that a plan depends on.
  *
- * @param source where the topology comes from
+ * @param source the file and hash of the topology
  * @param fingerprint the fingerprint of the snapshot
- * @param technique the requested technique; null to choose the best that the version allows
+ * @param technique the requested technique for restoring the quorum; null to choose the best for the version
  * @param backups the newest usable backup of each stream that has one
- * @param unused backups that were found but cannot be used, as sentences
+ * @param unused a sentence for each backup that was found but cannot be used
  */
 public record PlanInput(
         ResolvedTopology topology,
@@ -34,7 +34,7 @@ public record PlanInput(
         @Nullable Technique technique,
         SortedMap<StreamId, Backup> backups,
         List<String> unused) {
-    /** The same input for the topology as it runs: replacements stand for the servers that they replaced. */
+    /** Returns this input with running replacements declared in the place of the servers that they replaced. */
     public PlanInput asItRuns() {
         return with(ReplacementResolver.of(topology, snapshot).topology());
     }
@@ -43,7 +43,10 @@ public record PlanInput(
         return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unused);
     }
 
-    /** Returns the input for a plan about these servers or sites, which the topology need not declare, with their standbys. */
+    /**
+     * Returns this input prepared for the loss of a site or set of servers: the topology gains those of them that it
+     * does not declare, and derived standbys. Null changes nothing.
+     */
     public PlanInput about(@Nullable SiteName together) {
         if (together == null) {
             return this;
@@ -55,34 +58,37 @@ public record PlanInput(
     }
 
     /**
-     * The same input without declared servers that have not joined yet. Without a leader, snapshots of earlier
-     * releases do not have the members of the meta group, but only their number. If that number is right without the servers that are silent and
-     * not lost, these have not joined.
+     * Returns this input without the declared servers that have not joined the cluster. Without a leader, snapshots of
+     * earlier versions have only the number of members. If that number fits only without the unreachable servers
+     * outside the lost site, those have not joined.
      *
-     * @param lost the site that the plan is about; null for none, which changes nothing
+     * @param lost the site that the plan is about; null changes nothing
      */
     public PlanInput joined(@Nullable SiteName lost) {
         List<ServerModel> declared = topology.backbone().voters();
-        List<ServerModel> silent = declared.stream()
+        List<ServerModel> unseen = declared.stream()
                 .filter(v -> !Objects.equals(v.site(), lost))
                 .filter(v -> snapshot.server(v.name()).isEmpty()
                         && snapshot.streams().stream().noneMatch(s -> s.on(v.name())))
                 .toList();
         List<ServerModel> others =
-                declared.stream().filter(server -> !silent.contains(server)).toList();
-        if (lost == null || !snapshot.meta().members().isEmpty() || are(declared) || !are(others)) {
+                declared.stream().filter(server -> !unseen.contains(server)).toList();
+        if (lost == null
+                || !snapshot.meta().members().isEmpty()
+                || canBeMetaGroup(declared)
+                || !canBeMetaGroup(others)) {
             return this;
         }
         return with(new ResolvedTopology(
-                topology.source(), topology.backbone().without(silent), topology.leafClusters(), topology.doubts()));
+                topology.source(), topology.backbone().without(unseen), topology.leafClusters(), topology.doubts()));
     }
 
-    /** Returns whether the meta group can consist of these servers, and of the reserves that answer. */
-    private boolean are(List<ServerModel> servers) {
+    /** Returns whether the meta group can consist of these servers and the reachable standbys. */
+    private boolean canBeMetaGroup(List<ServerModel> servers) {
         return snapshot.metaMembers(ServerModel.names(servers)).isPresent();
     }
 
-    /** An input without backups. */
+    /** Creates an input without backups, and adds running derived standbys to the topology. */
     public PlanInput(
             ResolvedTopology topology,
             Plan.Source source,

@@ -62,15 +62,15 @@ public record Refusal(Reason reason, String sentence, String wayOut, List<Server
         OTHER_CLUSTER,
         /** More than one server claims to be the leader. */
         SPLIT,
-        /** A server of a site that was called lost answers. */
+        /** A server that was declared lost is running. */
         LOST_ANSWERS,
-        /** The site was not given up yet, or the plan that gives it up was not finished. */
+        /** An earlier failover, move or change must be finished first. */
         UNFINISHED,
-        /** A server of the site that is to come back does not answer as it should. */
+        /** A server that must rejoin is not in the required state. */
         NOT_BACK,
         /** It is unknown which servers are members, which process has a name, or when a server read its configuration. */
         MEMBERS_UNCLEAR,
-        /** A server answers that the topology does not declare. */
+        /** A running server is not declared in the topology. */
         STRANGER,
         /** The versions are too old, or cannot be reached from those that run. */
         VERSIONS,
@@ -80,29 +80,29 @@ public record Refusal(Reason reason, String sentence, String wayOut, List<Server
         TECHNIQUE,
         /** Arbiters, stand-ins or replacements are missing in the topology. */
         RESERVES_MISSING,
-        /** A member switched its JetStream off, and has its data. */
+        /** A member has disabled its JetStream, but still has its data. */
         SWITCHED_OFF,
-        /** Servers have streams that their release does not serve. */
+        /** Servers store streams that their version refuses to serve. */
         NOT_SERVED,
-        /** Survivors are missing. */
+        /** The plan needs servers that are unreachable. */
         SURVIVORS_MISSING,
-        /** A stream without a majority has no other place. */
+        /** Too few servers can take over a stream, or the votes of drained servers. */
         NOWHERE_TO_GO,
-        /** The servers that a stream is to move to have no room for what it reserves. */
+        /** The servers to which a stream must move have too little storage. */
         NO_ROOM,
-        /** The leader of a stream lacks messages that another copy has. */
+        /** The leader of a stream lacks messages that a follower has. */
         LEADER_BEHIND,
         /** There is no meta leader, and the scenario needs one. */
         NO_LEADER,
         /** The snapshot contains something that no nats-server can have. */
         NOT_BELIEVABLE,
-        /** All servers of a site are silent, which needs another plan. */
+        /** All servers of a site are unreachable, which needs a failover. */
         WHOLE_SITE,
         /** There is no such stream. */
         UNKNOWN_STREAM,
         /** The topology has no such server. */
         UNKNOWN_SERVER,
-        /** In the simulator, the plan does not reach its end from the present state. */
+        /** The simulator found that the present state does not meet a precondition of the plan. */
         UNPROVED,
         /** A running cluster cannot take the change of the topology. */
         CHANGE

@@ -7,8 +7,8 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.WireNames;
 import io.stretchc.recovery.steps.Listing;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -17,17 +17,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The purpose of a plan. */
+/**
+ * What a plan is to achieve. A scenario is stored in the plan file, so that {@code apply} can create the plan again and
+ * detect that it is stale. {@link Planner} has one method for each kind.
+ */
 public sealed interface Scenario {
     /** Returns a headline such as {@code Bridge the absence of us}. Names are not escaped. */
     String title();
 
-    /** The word for it on the command line and in files. */
+    /** Returns the name of this kind of scenario on the command line and in files. */
     default String word() {
-        return JsonResult.kind(getClass());
+        return WireNames.kindOf(getClass());
     }
 
-    /** The words after {@code stretchc plan} that ask for such a plan, without the topology. */
+    /** Returns the arguments of {@code stretchc plan} that request this scenario, without the topology. */
     default List<String> words() {
         var words = new ArrayList<>(List.of(word()));
         words.addAll(options());
@@ -39,22 +42,22 @@ public sealed interface Scenario {
         return words;
     }
 
-    /** The options among these words, besides those for the site. */
+    /** Returns the options within {@link #words}, except for the one that names the site. */
     default List<String> options() {
         return List.of();
     }
 
-    /** The site that it is about; null when it is about servers, streams or the whole cluster. */
+    /** Returns the site that the scenario is about; null if it is about servers, streams or the entire cluster. */
     default @Nullable SiteName site() {
         return null;
     }
 
-    /** The servers that it is about, in order; empty when it is about something else. */
+    /** Returns the servers that the operator named, in order; empty if the scenario takes none. */
     default List<ServerName> servers() {
         return List.of();
     }
 
-    /** The servers that leave, as the topology before declared them. */
+    /** Returns the servers that leave the cluster, as the previous topology declared them. */
     default List<Former> former() {
         return List.of();
     }
@@ -64,22 +67,22 @@ public sealed interface Scenario {
         return List.of();
     }
 
-    /** The site without which the cluster goes on: none of its servers answers. Null when nothing is lost, or comes back. */
+    /** Returns the unreachable site from which the cluster fails over; null if this is not a failover from a site. */
     default @Nullable SiteName lost() {
         return null;
     }
 
-    /** Returns whether the plan treats the lost servers as gone for good. */
+    /** Returns whether the plan treats the lost servers as permanently lost. */
     default boolean givesUp() {
         return false;
     }
 
-    /** Returns whether the cluster goes on without a site that is gone for good. */
+    /** Returns whether this is a permanent failover from a site. */
     default boolean recovers() {
         return lost() != null && givesUp();
     }
 
-    /** Returns whether servers that were away come back with what they stored. */
+    /** Returns whether returning servers start with their old stores. */
     default boolean keepStores() {
         return false;
     }
@@ -94,7 +97,7 @@ public sealed interface Scenario {
         return false;
     }
 
-    /** The servers that can be stopped when the plan is done. */
+    /** Returns the servers that the plan drains, so that they can be stopped afterwards. */
     default List<ServerName> relieved() {
         return List.of();
     }
@@ -102,7 +105,7 @@ public sealed interface Scenario {
     /** Calls the visitor's method for this kind of scenario. */
     <R> R accept(Visitor<R> visitor);
 
-    /** The site or the servers that it is about, as words; empty when it is about something else. */
+    /** Returns the site or the servers that the scenario is about, for display; empty if it has neither. */
     default String subject() {
         SiteName site = site();
         return site != null
@@ -110,7 +113,7 @@ public sealed interface Scenario {
                 : servers().stream().map(ServerName::text).collect(Collectors.joining(", "));
     }
 
-    /** A site is gone for good: restore the quorum, remove its members, move streams to what is left. */
+    /** Permanent failover from a site: restores the quorum, removes its members and moves streams to the survivors. */
     @JsonTypeName("recover")
     record Recover(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
@@ -134,7 +137,7 @@ public sealed interface Scenario {
         }
     }
 
-    /** A site is away for a while: restore the quorum, remove no server, leave streams where they are. */
+    /** Temporary failover from a site: restores the quorum, but removes no server and moves no stream. */
     @JsonTypeName("bridge")
     record Bridge(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
@@ -154,9 +157,9 @@ public sealed interface Scenario {
     }
 
     /**
-     * A site that was gone for good comes back empty, and its streams and leaders come home.
+     * Failback of a site that was declared lost: it rejoins empty, and its streams and leaders move back.
      *
-     * @param sameNames whether it comes back under its old names, which were removed; otherwise under new names
+     * @param sameNames whether it rejoins under its old, removed names instead of new ones
      */
     @JsonTypeName("restore")
     record Restore(
@@ -194,7 +197,7 @@ public sealed interface Scenario {
         }
     }
 
-    /** A site whose absence was bridged comes back with its data, and the reserves that bridged it are removed. */
+    /** Failback after a {@link Bridge}: the site rejoins with its data, and the arbiters are removed. */
     @JsonTypeName("return")
     record Return(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
@@ -239,10 +242,10 @@ public sealed interface Scenario {
     }
 
     /**
-     * Another server takes the role of a server that is gone for good.
+     * Another server takes over from one that is permanently lost.
      *
-     * @param server the server that is gone
-     * @param by the server that takes its role; null when the planner chooses
+     * @param server the lost server
+     * @param by its successor; null to use a declared replacement
      */
     @JsonTypeName("replace")
     record Replace(
@@ -278,9 +281,9 @@ public sealed interface Scenario {
     }
 
     /**
-     * All traces of servers that the topology does not declare are removed.
+     * Removes the peers and processes that the topology does not declare.
      *
-     * @param former those that run, as the topology before declared them
+     * @param former those that still run, as the previous topology declared them
      */
     @JsonTypeName("purge")
     record Purge(
@@ -302,10 +305,10 @@ public sealed interface Scenario {
     }
 
     /**
-     * Streams whose placement has too few live servers get their replicas back elsewhere, or come home from there.
+     * Gives streams with unreachable peers new replicas on other servers, or undoes that.
      *
-     * @param streams the streams; empty for all
-     * @param undo whether streams are brought home
+     * @param streams the selected streams; empty for all
+     * @param undo whether the streams move back to their declared placement
      */
     @JsonTypeName("fallback")
     record Fallback(
@@ -329,7 +332,7 @@ public sealed interface Scenario {
         }
     }
 
-    /** Streams and leaders that are elsewhere come home. */
+    /** Moves streams back to their declared placement, and leaders to their preferred sites. */
     @JsonTypeName("home")
     record Home() implements Scenario {
         @Override
@@ -343,7 +346,7 @@ public sealed interface Scenario {
         }
     }
 
-    /** Streams whose leader lacks messages that another server has are filled again from that server. */
+    /** Rebuilds the replicas of streams whose leader lacks messages that a follower has. */
     @JsonTypeName("refill")
     record Refill() implements Scenario {
         @Override
@@ -357,7 +360,12 @@ public sealed interface Scenario {
         }
     }
 
-    /** All servers are restarted with another release of nats-server, one at a time. */
+    /**
+     * A rolling upgrade of all servers.
+     *
+     * @param to the version of nats-server to install
+     * @param direct whether to skip an intermediate version by setting a feature flag
+     */
     @JsonTypeName("upgrade")
     record Upgrade(
             @JsonProperty("to") ServerVersion to,
@@ -409,7 +417,7 @@ public sealed interface Scenario {
             @JsonProperty("dropped_settings") @Key(optional = true)
             List<DroppedSettings> droppedSettings)
             implements Scenario {
-        /** A change that replaces the configurations of its servers, whatever they run by then. */
+        /** Creates a change that replaces the configurations of its servers without checking what they run. */
         public Converge(
                 List<ServerName> reload,
                 List<ServerName> restart,
@@ -421,7 +429,7 @@ public sealed interface Scenario {
             this(reload, restart, reroute, onlyServers, onlyStreams, former, settings, List.of(), List.of());
         }
 
-        /** This change, on condition that its servers still run these configurations. */
+        /** Returns this change with the precondition that its servers still run these configurations. */
         public Converge expecting(List<ObservedConfiguration> configurations) {
             return new Converge(
                     reload,
@@ -435,7 +443,7 @@ public sealed interface Scenario {
                     droppedSettings);
         }
 
-        /** This change, which also returns these settings of streams to their defaults. */
+        /** Returns this change extended by resetting these stream settings to their defaults. */
         public Converge dropping(List<DroppedSettings> dropped) {
             return new Converge(
                     reload, restart, reroute, onlyServers, onlyStreams, former, settings, observed, dropped);
@@ -487,7 +495,7 @@ public sealed interface Scenario {
         }
     }
 
-    /** Servers are relieved, so that they can be stopped together. */
+    /** Drains servers, so that they can be stopped together. */
     @JsonTypeName("evacuate")
     record Evacuate(@JsonProperty("servers") List<ServerName> servers) implements Scenario {
         @Override

@@ -6,10 +6,10 @@ import io.stretchc.release.Technique;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way in which the meta group gets its quorum.
+ * The approach of a plan.
  *
- * @param technique the technique; null when no quorum needs to be restored
- * @param reason the reason for the choice, in sentences
+ * @param technique how the meta group regains its quorum; null if it has one
+ * @param reason the explanation for the operator, in sentences
  */
 public record Strategy(
         @JsonProperty("technique") @Nullable Technique technique,

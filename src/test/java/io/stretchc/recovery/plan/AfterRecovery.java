@@ -20,7 +20,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Objects;
 
-/** A world in which a plan was carried out, and what {@code observe} shows of it. */
+/** Fixtures for a simulated cluster to which a plan was applied, and for its snapshots. */
 public final class AfterRecovery {
     private AfterRecovery() {}
 
@@ -61,11 +61,10 @@ public final class AfterRecovery {
         return LostSite.planned(result(recovered(version), new Scenario.Restore(new SiteName("us"))));
     }
 
-    public static Plan back(String version) {
+    public static Plan returnPlan(String version) {
         return LostSite.planned(result(bridged(version), new Scenario.Return(new SiteName("us"))));
     }
 
-    /** The snapshot of it. */
     public static ClusterSnapshot look(World world) {
         ClusterSnapshot s = Projection.of(world, "STRETCH");
         List<StreamState> streams = s.streams().stream()
@@ -107,12 +106,12 @@ public final class AfterRecovery {
         return new StreamState.Copy(server, last, last * 10, last == 0 ? 0 : 1, last);
     }
 
-    /** The snapshot of it, minutes later: the meta leader knows who is dead. */
+    /** Returns a snapshot taken minutes later, when the meta leader has marked dead servers as offline. */
     public static ClusterSnapshot later(World world) {
         return later(look(world));
     }
 
-    /** The same snapshot, minutes later. */
+    /** Marks the dead servers of a snapshot as offline, as the meta leader does after some minutes. */
     public static ClusterSnapshot later(ClusterSnapshot s) {
         List<Member> members = s.meta().members().stream()
                 .map(m -> new Member(

@@ -7,7 +7,7 @@ import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Plans with something changed that the planner would not write. */
+/** Creates faulty variants of plans, which the planner would never produce. */
 public final class Altered {
     private Altered() {}
 

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.change.stop.StopCheck;
+import io.stretchc.change.stop.StopTolerance;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ClusterState;
@@ -14,6 +15,7 @@ import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.simulate.Simulator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Gateways make one meta group of several clusters: all votes count, and no plan touches the servers of another cluster. */
@@ -32,7 +34,7 @@ final class ConnectedClustersTest {
     }
 
     @Test
-    void aHealthySuperClusterIsHealthyWhereverItsLeaderIs() {
+    void superClusterIsHealthyWhereverItsMetaLeaderIs() {
         ClusterStatus status = superCluster().claimedBy("apac_2").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
@@ -41,13 +43,13 @@ final class ConnectedClustersTest {
     }
 
     @Test
-    void theLeaderHasNoHome() {
+    void sharedMetaLeaderHasNoPreferredSite() {
         assertThat(World.healthy().claimedBy("us_2").status().toString()).contains("its leader belongs in");
         assertThat(superCluster().claimedBy("us_2").status().toString()).doesNotContain("its leader belongs in");
     }
 
     @Test
-    void aPlanSaysThatItDoesNotSeeTheStreamsOfTheOtherCluster() {
+    void planWarnsThatItCannotSeeStreamsOfConnectedCluster() {
         World world = superCluster().killed("apac_3");
         var lost = new Scenario.Recover(new SiteName("apac_3"));
         PlanInput input = new PlanInput(
@@ -61,17 +63,19 @@ final class ConnectedClustersTest {
     }
 
     @Test
-    void theVotesOfAllClustersDecideWhatCanBeStopped() {
+    void votesOfAllClustersDecideWhichServersCanStop() {
         List<ServerName> three = List.of(name("us_1"), name("us_2"), name("us_3"));
 
-        assertThat(StopCheck.of(World.TOPOLOGY, World.healthy().look(), three, true))
+        assertThat(StopCheck.findObstacles(
+                        World.TOPOLOGY, World.healthy().look(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .anyMatch(o -> o.subject().equals("meta group"));
-        assertThat(StopCheck.of(World.TOPOLOGY, superCluster().look(), three, true))
+        assertThat(StopCheck.findObstacles(
+                        World.TOPOLOGY, superCluster().look(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .noneMatch(o -> o.subject().equals("meta group"));
     }
 
     @Test
-    void aChangeLeavesTheOtherClusterAlone() {
+    void convergeLeavesConnectedClusterAlone() {
         var change = LostSite.change(List.of(), List.of(name("us_1"), name("emea_1")));
 
         PlanResult result = plan(superCluster().claimedBy("apac_2"), change);
@@ -89,7 +93,7 @@ final class ConnectedClustersTest {
 
     /** No change of this cluster brings it back, and the others are a majority with one to spare. */
     @Test
-    void aChangeDoesNotWaitForASilentServerOfTheOtherCluster() {
+    void convergeIgnoresUnreachableServerOfConnectedCluster() {
         var change = LostSite.change(List.of(), List.of(name("us_1")));
         World world = superCluster().killed("apac_3").claimedBy("apac_2");
 
@@ -106,14 +110,14 @@ final class ConnectedClustersTest {
     }
 
     @Test
-    void noPurgeRemovesAMemberThatMayBelongToTheOtherCluster() {
+    void purgeKeepsMemberThatMayBelongToConnectedCluster() {
         World world = superCluster().killed("apac_3");
 
         assertThat(plan(world, new Scenario.Purge())).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
-    void aLeafClusterWithTheSameNamesHasAnotherMetaGroup() {
+    void leafClusterWithSameServerNamesHasItsOwnMetaGroup() {
         ClusterSnapshot seen = World.healthy().killed("us_3").look();
         var servers = new ArrayList<>(seen.servers());
         ServerState like = servers.get(0);

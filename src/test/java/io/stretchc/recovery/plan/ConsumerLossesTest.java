@@ -24,7 +24,7 @@ class ConsumerLossesTest {
     }
 
     @Test
-    void aFallbackGivesTheConsumerAnEmptyCopy() {
+    void fallbackResetsConsumerWithoutSurvivingReplica() {
         assertThat(silentServer(new Scenario.Fallback(List.of(), false)).consumers())
                 .singleElement()
                 .satisfies(l -> {
@@ -35,7 +35,7 @@ class ConsumerLossesTest {
     }
 
     @Test
-    void soDoesAReplacement() {
+    void replacementResetsConsumerWithoutSurvivingReplica() {
         assertThat(silentServer(new Scenario.Replace(new ServerName("us_2"), null))
                         .consumers())
                 .extracting(ConsumerLoss::fate)
@@ -44,7 +44,7 @@ class ConsumerLossesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
-    void aRecoveryKeepsWhatASurvivorHas(String version) {
+    void recoveryKeepsPositionOfConsumerWithSurvivingReplica(String version) {
         World world = LostSite.of(version);
         world.stream("foo").unseen.add("c1");
 
@@ -60,7 +60,7 @@ class ConsumerLossesTest {
 
     /** All its members were killed soon after it had moved (2.14.10). */
     @Test
-    void aConsumerThatNobodyLeadsIsWaitedFor() {
+    void planWaitsForLeaderlessConsumer() {
         World world = World.healthy();
         world.stream("foo").consumerLed = false;
 
@@ -71,7 +71,7 @@ class ConsumerLossesTest {
 
     /** Without a meta leader, no list has the consumers of which no survivor has a copy. */
     @Test
-    void whatNobodyListsIsAWarning() {
+    void unlistedConsumersCauseWarning() {
         World world = LostSite.of("2.10.27").gap("account APP", "its list of streams could not be read");
         String warning = "Nobody lists the consumers of `APP/em2`, `APP/foo` now.";
 
@@ -86,7 +86,7 @@ class ConsumerLossesTest {
 
     /** Nobody holds the stream: what is restored has the position of the backup, and what is created anew has none. */
     @Test
-    void consumersOfAStreamThatIsMadeAnewAreNamed() {
+    void consumersOfRecreatedStreamAreInLossReport() {
         assertThat(LostSite.recoverFromBackup("2.12.8").consumers())
                 .filteredOn(l -> l.stream().equals("usr3"))
                 .singleElement()
@@ -102,7 +102,7 @@ class ConsumerLossesTest {
     }
 
     @Test
-    void aBridgeWaits() {
+    void bridgeReportsUnreachableConsumersAsWaiting() {
         Plan plan = LostSite.planned(
                 LostSite.result(LostSite.of("2.10.27"), LostSite.RICH, new Scenario.Bridge(new SiteName("us")), null));
 
@@ -113,7 +113,7 @@ class ConsumerLossesTest {
     }
 
     @Test
-    void nothingIsSaidOfConsumersWhoseMajorityAnswers() {
+    void consumersWithQuorumAreNotInLossReport() {
         assertThat(SilentServer.fallback("2.10.27").consumers()).isEmpty();
     }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConvergePlanTest {
     @Test
-    void whatMovesMessagesHasRisksAndWhatAddsServersHasNone() {
+    void movingDataIsRiskyButAddingServersIsSafe() {
         List<Step> steps = ChangedTopology.plan("2.12.15").steps();
 
         assertThat(step(steps, "start-us_9").risk()).isEqualTo(Risk.SAFE);
@@ -48,7 +48,7 @@ class ConvergePlanTest {
 
     /** The topology may only have taken its removal back. */
     @Test
-    void aServerThatJoinsMayHaveToWaitForItsName() {
+    void joiningServerMayHaveToWaitUntilItsNameIsAdmitted() {
         assertThat(ChangedTopology.plan("2.12.15").warnings())
                 .contains(
                         "If `us_9` was removed shortly before, the meta group refuses its name for five minutes after the"
@@ -57,7 +57,7 @@ class ConvergePlanTest {
 
     /** The meta leader lets any member of a new stream lead. */
     @Test
-    void theLeaderOfANewStreamComesHomeAndTheMetaLeaderLast() {
+    void leaderOfNewStreamMovesBeforeMetaLeader() {
         World world = World.healthy().without("foo");
 
         Plan plan =
@@ -69,7 +69,7 @@ class ConvergePlanTest {
 
     /** Somebody deleted it by mistake: once it exists, no backup can be restored. */
     @Test
-    void aMissingStreamComesFromItsBackupOrIsCalledEmpty() {
+    void missingStreamIsRestoredFromBackupOrCreatedEmptyWithWarning() {
         World world = World.healthy().without("foo");
         var kept = new TreeMap<>(Map.of(new StreamId("APP", "foo"), LostSite.BACKUP));
         var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:s", null, kept, List.of());
@@ -87,7 +87,7 @@ class ConvergePlanTest {
 
     /** A server closes the routes that its new list no longer has, even to servers that run. */
     @Test
-    void aShorterListOfRoutesIsReadWhenTheOtherServersHaveLeft() {
+    void shorterRouteListIsReloadedAfterServersLeft() {
         PlanResult result = ChangedTopology.result(
                 ChangedTopology.cluster("2.12.15"),
                 new Scenario.Converge(
@@ -103,7 +103,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aConsumerWithOneReplicaThatCanStartAnewIsNamed() {
+    void singleReplicaConsumerThatMayBeResetIsReported() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("foo").consumerReplicas = 1;
         world.stream("foo").consumerMembers = List.of("us_1");
@@ -117,7 +117,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aNewLimitDeletesMessagesAndNeedsConsent() {
+    void newLimitThatDeletesMessagesNeedsConsent() {
         Step edit = step(ChangedTopology.plan("2.12.15").steps(), "edit-APP-foo");
 
         assertThat(edit.risk()).isEqualTo(Risk.IRREVERSIBLE);
@@ -135,7 +135,7 @@ class ConvergePlanTest {
     @ParameterizedTest
     @CsvSource({"max_msgs: 10, SAFE", "max_msgs: 9, IRREVERSIBLE", "max_bytes: 1KB, SAFE", "max_bytes: 60, IRREVERSIBLE"
     })
-    void aLimitThatLeavesRoomDeletesNothing(String limit, Risk risk) {
+    void limitAboveCurrentUsageDeletesNothing(String limit, Risk risk) {
         ResolvedTopology topology = Topologies.resolve(
                 Topologies.STRETCH.replace("replicas: 3, placement: ha1", "replicas: 3, placement: ha1, " + limit));
 
@@ -147,7 +147,7 @@ class ConvergePlanTest {
 
     /** An evacuated site that was upgraded must be able to come back before the others are upgraded. */
     @Test
-    void anotherReleaseStandsInTheWayOnlyWhenAllServersRunIt() {
+    void versionMismatchIsRefusedOnlyIfAllServersRunOtherVersion() {
         World world = ChangedTopology.cluster("2.12.15");
         var converge = LostSite.change(List.of(), List.of());
 
@@ -162,7 +162,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void thatAnEvacuationEndsIsSaidFirst() {
+    void endOfEvacuationIsTheFirstWarning() {
         World world = ChangedTopology.cluster("2.12.15");
         world.server("us_1").tags = Stream.concat(world.server("us_1").tags.stream(), Stream.of("!jetstream"))
                 .toList();
@@ -174,7 +174,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aLimitThatSomebodySetByHandIsTakenAway() {
+    void manuallySetLimitIsRemoved() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("moves").more = ",\"max_age\":3600000000000";
 
@@ -190,7 +190,7 @@ class ConvergePlanTest {
         "1, census lead-APP-foo scale-APP-foo await-APP-foo lead-meta verify",
         "2, census lead-APP-foo scale-APP-foo await-APP-foo lead-meta verify"
     })
-    void aStreamIsScaledDownToWhereItsLeaderBelongs(int replicas, String steps) {
+    void scaleDownKeepsReplicaInPreferredSite(int replicas, String steps) {
         World world = World.healthy();
         world.stream("foo").leader = "us_1";
 
@@ -201,7 +201,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aPlacementThatNobodyDeclaredIsTakenAway() {
+    void undeclaredPlacementIsRemoved() {
         World world = World.healthy();
         world.stream("foo").placement = List.of("dc:1");
 
@@ -211,7 +211,7 @@ class ConvergePlanTest {
 
     /** Only servers of one site have its tag after the change. */
     @Test
-    void aStreamThatEndsInFewerSitesIsInTheLossReport() {
+    void streamThatEndsInFewerSitesIsInLossReport() {
         Plan plan = proved(
                 World.healthy(),
                 "monitor: 8223 }, tags: [\"ha:1\"]",
@@ -246,7 +246,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void subjectsThatAStreamNoLongerTakesAreNamed() {
+    void droppedSubjectsCauseWarning() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("moves").subjects = List.of("moves.>", "old.*");
 
@@ -258,7 +258,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aSettingThatNoServerChangesIsRefused() {
+    void changeOfImmutableSettingIsRefused() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("foo").storage = "memory";
 
@@ -278,7 +278,7 @@ class ConvergePlanTest {
                 "2.12.15 | ,\"max_consumers\":7 | max_consumers",
                 "2.10.27 | ,\"max_consumers\":7 |",
             })
-    void whatOnlySomeReleasesChangeIsChangedThere(String version, String has, @Nullable String changed) {
+    void versionDependentSettingChangesOnlyOnSupportingVersions(String version, String has, @Nullable String changed) {
         World world = ChangedTopology.cluster(version);
         world.stream("moves").more = has;
         world.stream("moves").subjects = has.contains("mirror") ? List.of() : world.stream("moves").subjects;
@@ -296,7 +296,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void whatAMirrorLacksIsToldBeforeItBecomesAStream() {
+    void mirrorPromotionReportsItsLag() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("moves").more = ",\"mirror\":{\"name\":\"foo\"}";
         world.stream("moves").subjects = List.of();
@@ -320,7 +320,7 @@ class ConvergePlanTest {
                 "moves | ,\"mirror\":{\"name\":\"foo\"} | true",
                 "moves | `` | false",
             })
-    void verifyStatusAndThePlanAgreeOnMirrors(String name, String has, boolean differs) {
+    void verifyStatusAndPlanAgreeOnMirrors(String name, String has, boolean differs) {
         World world = ChangedTopology.cluster("2.12.15");
         var copies = new World.Stream("us_1");
         copies.replicas = 1;
@@ -353,7 +353,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aReloadThatNothingWouldShowIsRefused() {
+    void reloadThatCannotBeVerifiedIsRefused() {
         World world = ChangedTopology.cluster("2.12.15");
         world.server("us_1").configured = null;
 
@@ -365,7 +365,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aServerThatThePlanStartsIsNoGap() {
+    void serverThatPlanStartsIsNotReportedAsGap() {
         World world = ChangedTopology.cluster("2.12.15").gap("server us_9", "did not answer");
 
         assertThat(LostSite.planned(ChangedTopology.result(world, "", "")).warnings())
@@ -376,7 +376,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void messagesThatARestartDeletesAreNamed() {
+    void memoryStreamLostByRestartCausesWarning() {
         World world = ChangedTopology.cluster("2.12.15");
         var cache = new World.Stream("us_3");
         cache.replicas = 1;
@@ -391,7 +391,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aStreamThatNoOtherServerCanTakeKeepsItsServer() {
+    void streamWithoutOtherCandidateKeepsItsServer() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("single").placement = List.of("unique:us_2");
 
@@ -405,7 +405,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void nothingChangesWhileAServerIsSilent() {
+    void convergeIsRefusedWhileServerIsUnreachable() {
         World world = ChangedTopology.cluster("2.12.15");
         world.killed("us_3");
 
@@ -419,7 +419,7 @@ class ConvergePlanTest {
 
     /** The meta leader makes way for a restart, which is not yet its way home. */
     @Test
-    void streamsMoveAfterServersThatLedHaveRestarted() {
+    void streamsMoveAfterTheirLeadersRestarted() {
         World world = ChangedTopology.cluster("2.12.15");
 
         Plan plan = LostSite.planned(ChangedTopology.result(world, "", "us_1 us_3 emea_1 emea_2 emea_3"));
@@ -437,7 +437,7 @@ class ConvergePlanTest {
     }
 
     @Test
-    void aPartThatIsNotEnoughIsRefused() {
+    void partialChangeWithTooFewServersIsRefused() {
         World world = ChangedTopology.cluster("2.12.15");
 
         assertThat(LostSite.refused(ChangedTopology.part(world, "us_2", null)))
@@ -453,14 +453,14 @@ class ConvergePlanTest {
                 " | APP/copies | Nothing: every stream stays on its servers.",
                 " | APP/moves | Nothing: a stream leaves a server only when others hold all of its messages.",
             })
-    void whatMayBeLost(@Nullable String servers, @Nullable String streams, String loss) {
+    void convergeReportsDataAtRisk(@Nullable String servers, @Nullable String streams, String loss) {
         Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), servers, streams));
 
         assertThat(MarkdownPlan.render(new PlanView(plan, "", ""))).contains("## What may be lost\n\n" + loss);
     }
 
     @Test
-    void deletedMessagesAreInTheLossReport() {
+    void deletedMessagesAreInLossReport() {
         Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), "us_3", "APP/foo"));
 
         assertThat(plan.losses()).extracting(LossEntry::deleted).contains(new LossEntry.Deletion(5, true));
@@ -479,7 +479,7 @@ class ConvergePlanTest {
                 " | APP/moves | census move-APP-moves await-APP-moves scale-APP-moves await-APP-moves~2 verify",
                 "us_3 | APP/foo | census configure-us_3 edit-APP-foo verify",
             })
-    void aPartOfTheChange(@Nullable String servers, @Nullable String streams, String steps) {
+    void partialChangeTouchesOnlyItsTargets(@Nullable String servers, @Nullable String streams, String steps) {
         World world = ChangedTopology.cluster("2.12.15");
         PlanResult result = ChangedTopology.part(world, servers, streams);
         Plan plan = LostSite.planned(result);

@@ -34,7 +34,7 @@ class DerivedStandbysTest {
         "2.12.15, a, n1 n2 n3",
         "2.12.15, 'n1,n2,n3', n1 n2 n3",
     })
-    void aFailoverStartsThemAndSaysWhere(String version, String lost, String started) {
+    void failoverStartsDerivedStandbysAndNamesTheirAddresses(String version, String lost, String started) {
         var site = new SiteName(lost);
         World world = running(version).killed("n1", "n2", "n3").leaderless();
         var input = new PlanInput(TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:0", null);
@@ -49,21 +49,21 @@ class DerivedStandbysTest {
     }
 
     @Test
-    void arbitersOfDifferentSitesHaveDifferentNames() {
+    void derivedArbitersOfDifferentSitesHaveDifferentNames() {
         var derived = new DerivedStandbys(TOPOLOGY, new ServerVersion(2, 10, 27));
 
         assertThat(ServerModel.names(derived.all())).map(String::valueOf).containsExactly("n7", "n8");
     }
 
     @Test
-    void noneAreDerivedWhenTheirHostIsLostToo() {
+    void noStandbyIsDerivedWhenItsHostIsLostToo() {
         var derived = new DerivedStandbys(TOPOLOGY, new ServerVersion(2, 12, 15));
 
         assertThat(derived.forLossOf(new SiteName("n1,n2,n6"))).isEmpty();
     }
 
     @Test
-    void aRunningStandInIsRecognisedButADrainedServerIsNot() {
+    void runningStandInIsRecognizedButDrainedServerIsNot() {
         World world = running("2.12.15");
         world.server("n1").tags = List.of("unique:n1", "stand-in", "!jetstream");
         world.server("n2").tags = List.of("unique:n2", "!jetstream");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class EvacuatePlanTest {
     @Test
-    void ofOneServerOnlyTheLeadersLeave() {
+    void drainingOneServerMovesOnlyLeaders() {
         Plan plan = LostSite.planned(evacuate("2.12.15", "us_1"));
 
         assertThat(plan.steps())
@@ -22,7 +22,7 @@ class EvacuatePlanTest {
 
     /** Up to 2.9, a stream has no metadata, so no later plan knows where it was. */
     @Test
-    void aStreamThatIsNotDeclaredIsNamedWithItsWayBack() {
+    void undeclaredStreamGetsManualFailbackAdvice() {
         assertThat(LostSite.planned(evacuate("2.12.15", "us_1", "us_2", "us_3")).warnings())
                 .noneMatch(w -> w.contains("does not declare"));
         assertThat(LostSite.planned(evacuate("2.9.25", "us_1", "us_2", "us_3")).warnings())
@@ -32,7 +32,7 @@ class EvacuatePlanTest {
 
     /** The failback before this evacuation removed the arbiter. */
     @Test
-    void anArbiterThatWasRemovedShortlyBeforeIsAwaited() {
+    void recentlyRemovedArbiterIsAwaited() {
         assertThat(LostSite.planned(evacuate("2.12.15", "us_1", "us_2", "us_3")).warnings())
                 .anyMatch(w -> w.contains("If `emea_4` was removed shortly before")
                         && w.contains("refuses its name for five minutes"));
@@ -40,7 +40,7 @@ class EvacuatePlanTest {
 
     /** When the other site is lost during the maintenance, its arbiter is lost with it. */
     @Test
-    void anArbiterThatWouldNeedAStandInIsNamed() {
+    void arbiterWithoutStandInCausesWarning() {
         String standIn = "`- { for: emea_4, ports: { client: PORT, cluster: PORT } }`";
 
         assertThat(LostSite.planned(evacuate("2.14.10", "us_1", "us_2", "us_3")).warnings())
@@ -52,7 +52,7 @@ class EvacuatePlanTest {
     }
 
     @Test
-    void withoutArbitersElsewhereTheMetaGroupKeepsItsServers() {
+    void evacuationIsRefusedWithoutArbitersInOtherSite() {
         assertThat(evacuate("2.12.15", "us_1", "us_2", "us_3", "emea_1"))
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
@@ -63,13 +63,13 @@ class EvacuatePlanTest {
     }
 
     @Test
-    void aServerThatDoesNotAnswerIsNotNeeded() {
+    void unreachableServerNeedsNoEvacuation() {
         assertThat(evacuate("2.12.15", "us_9")).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     /** The law about evacuations sees what would break when the servers stop. */
     @Test
-    void withoutTheArbiterOrAMoveThePlanIsNoProof() {
+    void evacuationWithoutArbiterOrMoveFailsVerification() {
         PlannedScenario scenario = PlannedScenario.of("evacuate", "2.12.15");
 
         List<Step> needed = scenario.plan().steps().stream()

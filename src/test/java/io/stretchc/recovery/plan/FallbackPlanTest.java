@@ -29,7 +29,7 @@ class FallbackPlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.15", "2.15.1"})
-    void theThirdOfThreeComesFromTheRegionThatIsNamedFirst(String version) {
+    void thirdReplicaComesFromFirstFallback(String version) {
         Plan plan = SilentServer.fallback(version);
 
         assertThat(LostSite.ids(plan))
@@ -44,14 +44,14 @@ class FallbackPlanTest {
     }
 
     @Test
-    void noSiteMayComeToHoldAllOfIt() {
+    void fallbackNeverPutsAllReplicasInOneSite() {
         Plan plan = LostSite.planned(SilentServer.result(SilentServer.world("2.10.27", "emea_1"), FALLBACK));
 
         assertThat(LostSite.ids(plan)).contains("retag-emea_2").doesNotContain("retag-us_3");
     }
 
     @Test
-    void whereNobodyCanBeLentTheTagItWaitsAndSaysWhy() {
+    void streamWaitsIfNoServerCanGetTemporaryTag() {
         var topology = Topologies.resolve(SilentServer.text("[us]"));
         World world = SilentServer.world("2.10.27", "emea_1");
 
@@ -66,7 +66,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void withoutAMajorityNothingIsGivenUp() {
+    void fallbackLeavesStreamWithoutQuorumAlone() {
         PlanResult result = SilentServer.result(SilentServer.world("2.10.27", "us_1", "us_2"), FALLBACK);
 
         assertThat(result)
@@ -75,7 +75,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void theLossOfAWholeSiteIsAnotherPlans() {
+    void fallbackIsRefusedIfEntireSiteIsDown() {
         PlanResult result = SilentServer.result(SilentServer.world("2.10.27", "us_1", "us_2", "us_3"), FALLBACK);
 
         assertThat(LostSite.refused(result)).anyMatch(r -> r.reason() == Refusal.Reason.WHOLE_SITE);
@@ -110,7 +110,7 @@ class FallbackPlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
-    void aServerThatWasRemovedWhileItRanIsReadmittedAndNotFallenBackFrom(String version) {
+    void fallbackIsRefusedForServerRemovedWhileRunning(String version) {
         PlanResult result = SilentServer.result(switchedOff(SilentServer.world(version), "us_2"), FALLBACK);
 
         assertThat(result)
@@ -123,7 +123,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void aRemovedServerElsewhereDoesNotKeepOthersFromComingHome() {
+    void removedServerElsewhereDoesNotBlockUndo() {
         World world = switchedOff(SilentServer.back("2.10.27"), "emea_3");
 
         Plan plan = LostSite.planned(SilentServer.result(world, UNDO));
@@ -133,7 +133,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void aStreamThatIsNotThereIsRefused() {
+    void fallbackOfUnknownStreamIsRefused() {
         var nosuch = new Scenario.Fallback(List.of(new StreamId("APP", "nosuch")), false);
 
         assertThat(LostSite.refused(SilentServer.result(SilentServer.world("2.10.27", "us_2"), nosuch)))
@@ -143,7 +143,7 @@ class FallbackPlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
-    void theTagGoesBackFirstAndTheStreamComesHomeOneChangeAtATime(String version) {
+    void undoRemovesTemporaryTagFirstAndChangesOnePeerAtATime(String version) {
         Plan plan = SilentServer.undo(version);
 
         assertThat(LostSite.ids(plan))
@@ -158,7 +158,7 @@ class FallbackPlanTest {
 
     /** Nothing tells where a stream was that the topology does not declare, and silence would look like all being well. */
     @Test
-    void aStreamThatIsNotDeclaredHasNoHomeAndIsNamed() {
+    void undeclaredStreamWithUnknownHomeIsReported() {
         var bar = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "emea_3");
         bar.placement = List.of("dc:2");
         var well = new io.stretchc.cluster.status.World.Stream("us_1");
@@ -180,7 +180,7 @@ class FallbackPlanTest {
 
     /** Its metadata says where it was. A server leaves replicas where they are when a placement ends, so it is spread first. */
     @Test
-    void aStreamThatIsNotDeclaredComesBackToWhereAPlanFoundIt() {
+    void undeclaredStreamReturnsToRecordedHome() {
         var bar = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "emea_3");
         bar.placement = List.of("dc:2");
         bar.more = ",\"metadata\":{\"stretchc.former_tags\":\"\",\"stretchc.given_tags\":\"dc:2\"}"
@@ -201,7 +201,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void aDeadServerIsNotReplacedWhileAStreamMissesAnotherToo() {
+    void replacementIsRefusedWhileStreamHasAnotherDeadPeer() {
         var foo = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "us_1", "us_2", "us_3");
         foo.replicas = 5;
         var world = io.stretchc.cluster.status.World.healthy().with("foo", foo).killed("us_1", "us_2");
@@ -215,7 +215,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void itStaysWhileItsServerIsNotBack() {
+    void streamStaysOnFallbackWhileItsServerIsDown() {
         World away = AfterRecovery.after(SilentServer.world("2.10.27", "us_2"), SilentServer.fallback("2.10.27"));
 
         assertThat(LostSite.refused(SilentServer.result(away, UNDO)))
@@ -224,7 +224,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void homeNeverSaysThatAllIsAtHomeWhileAStreamStaysAway() {
+    void homeNeverReportsSuccessWhileStreamStaysAway() {
         World away = AfterRecovery.after(SilentServer.world("2.10.27", "us_2"), SilentServer.fallback("2.10.27"));
 
         PlanResult result = SilentServer.result(away, new Scenario.Home());
@@ -240,7 +240,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void aFallbackIsPlannedOnFromWhereverItWasInterrupted() {
+    void interruptedFallbackIsReplannedFromAnyStep() {
         World world = SilentServer.world("2.10.27", "us_2");
         for (Step step : SilentServer.fallback("2.10.27").steps()) {
             world = AfterRecovery.after(world, step.action());
@@ -253,7 +253,7 @@ class FallbackPlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
-    void aReplacementJoinsIsFilledAndOnlyThenTheDeadOneIsRemoved(String version) {
+    void replacementJoinsAndReplicatesBeforeDeadServerIsRemoved(String version) {
         Plan plan = SilentServer.replace(version);
 
         assertThat(LostSite.ids(plan))
@@ -272,7 +272,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void aServerThatRunsTakesTheRoleByItsTags() {
+    void runningServerReplacesDeadOneByInheritingItsTags() {
         var by = new Scenario.Replace(new ServerName("us_2"), new ServerName("us_3"));
         Plan plan = LostSite.planned(SilentServer.result(SilentServer.world("2.10.27", "us_2"), by));
 
@@ -290,7 +290,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void aServerThatAnswersIsNotReplaced() {
+    void replacingReachableServerIsRefused() {
         var scenario = new Scenario.Replace(new ServerName("us_1"), null);
 
         assertThat(LostSite.refused(SilentServer.result(SilentServer.world("2.10.27", "us_2"), scenario)))
@@ -298,14 +298,14 @@ class FallbackPlanTest {
     }
 
     @Test
-    void aServerThatTheTopologyDoesNotHaveIsNotReplaced() {
+    void replacingUndeclaredServerIsRefused() {
         assertThat(LostSite.refused(SilentServer.result(
                         SilentServer.world("2.10.27", "us_2"), new Scenario.Replace(new ServerName("nosuch"), null))))
                 .anyMatch(r -> r.reason() == Refusal.Reason.UNKNOWN_SERVER);
     }
 
     @Test
-    void aStreamWithoutMajorityForbidsAReplacement() {
+    void replacementIsRefusedIfStreamHasNoQuorum() {
         assertThat(LostSite.refused(SilentServer.result(
                         SilentServer.world("2.10.27", "us_1", "us_2"),
                         new Scenario.Replace(new ServerName("us_2"), null))))
@@ -313,7 +313,7 @@ class FallbackPlanTest {
     }
 
     @Test
-    void whatWasReplacedNeedsNothingMore() {
+    void finishedReplacementLeavesNothingToDo() {
         World end = AfterRecovery.after(SilentServer.world("2.10.27", "us_2"), SilentServer.replace("2.10.27"));
 
         assertThat(SilentServer.result(end, new Scenario.Replace(new ServerName("us_2"), null)))
@@ -321,14 +321,14 @@ class FallbackPlanTest {
     }
 
     @Test
-    void homeBringsLeadersToo() {
+    void homeAlsoMovesLeaders() {
         assertThat(LostSite.ids(SilentServer.home("2.10.27")))
                 .containsSubsequence("retag-us_3", "remap-APP-foo", "await-APP-foo", "lead-APP-foo", "lead-meta");
     }
 
     /** Under load a replica is a message behind in one look, and in the next it is not. */
     @Test
-    void aReplicaThatIsBehindIsWaitedForAndBreaksNoLaw() {
+    void homeWaitsForLaggingReplicaAndBreaksNoSafetyRule() {
         World back = SilentServer.back("2.10.27");
         var foo = Objects.requireNonNull(back.streams().get(new StreamId("APP", "foo")));
         var copies = new java.util.TreeMap<>(foo.copies());

@@ -47,13 +47,13 @@ class FallbackPropertyTest {
     private static final List<String> VERSIONS = List.of("2.9.10", "2.10.27", "2.11.17", "2.12.15", "2.15.1");
 
     @Test
-    void noStreamIsWorseOffAndTheWayBackEndsWhereItBegan() {
+    void fallbackHarmsNoStreamAndUndoRestoresOriginalState() {
         check(0, SAMPLE);
     }
 
     @Test
     @Tag("exhaustive")
-    void noStreamIsWorseOffInManyMoreCases() {
+    void fallbackHarmsNoStreamInManyMoreRandomClusters() {
         check(SAMPLE, CASES);
     }
 

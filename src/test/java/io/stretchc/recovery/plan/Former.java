@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Days after a removal: servers that are no members any more, and what is left of others. */
+/** Fixtures for clusters with removed servers and stale peers. */
 public final class Former {
     private static final List<String> ALL = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
 

@@ -34,7 +34,7 @@ final class FromBackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.14.5", "2.15.1"})
-    void whatIsGoneComesBackAndTheLossReportSaysSo(String version) {
+    void lostStreamIsRestoredAndLossReportNamesBackup(String version) {
         Plan plan = LostSite.recoverFromBackup(version);
 
         Step step = step(plan);
@@ -59,7 +59,7 @@ final class FromBackupTest {
 
     /** A leader that lost its followers names itself for a while, and lists streams without their configuration. */
     @Test
-    void ofAStreamThatIsOnlyListedTheBackupTellsTheReplicas() {
+    void backupSuppliesReplicasOfStreamWithoutConfiguration() {
         World lost = LostSite.of("2.10.27").claimedBy("emea_1");
         lost.stream("usr3").replicas = 0;
         lost.stream("usr3").members = List.of();
@@ -77,14 +77,14 @@ final class FromBackupTest {
     /** The removals would bring it back empty, and one write then keeps the backup out. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0"})
-    void itComesBeforeTheFirstRemoval(String version) {
+    void restorePrecedesFirstMemberRemoval(String version) {
         List<String> ids = LostSite.ids(LostSite.recoverFromBackup(version));
 
         assertThat(ids.indexOf("restore-APP-usr3")).isBetween(1, ids.indexOf("remove-us_1") - 1);
     }
 
     @Test
-    void twoStreamsThatAreAlikeComeEachFromItsOwn() {
+    void similarStreamsAreEachRestoredFromOwnBackup() {
         ClusterSnapshot seen = withUsr4();
 
         assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(seen, LostSite.RICH), both(seen))
@@ -93,7 +93,7 @@ final class FromBackupTest {
     }
 
     @Test
-    void theyAreToldTogetherWithTheNumbersOfEach() {
+    void similarRestoresAreShownTogetherWithTheirOwnNumbers() {
         assertThat(TextPlan.render(new PlanView(both(withUsr4()), "sha256:1", "")))
                 .containsIgnoringWhitespaces("The same for usr4 (the backup of 2026-01-02T03:04:05Z in monday/APP/usr4:"
                         + " 6 messages up to sequence 7)");
@@ -115,7 +115,7 @@ final class FromBackupTest {
 
     /** There nobody moves before the removals: what no removal brings back waits until those that have copies are safe. */
     @Test
-    void on215ItComesBeforeTheRemovalsOnlyWhereTheyWouldBringItBack() {
+    void on215RestorePrecedesRemovalsOnlyIfTheyWouldReviveStream() {
         World any = LostSite.of("2.15.1");
         any.stream("usr3").placement = List.of();
 
@@ -128,7 +128,7 @@ final class FromBackupTest {
     }
 
     @Test
-    void whatCannotBeUsedIsAWarning() {
+    void unusableBackupCausesWarning() {
         var input = new PlanInput(
                 LostSite.RICH,
                 LostSite.SOURCE,
@@ -145,7 +145,7 @@ final class FromBackupTest {
 
     @ParameterizedTest
     @CsvSource({"2.14.5, false", "2.15.1, true"})
-    void whatIsTakenOnceMoreIsSaid(String version, boolean said) {
+    void sourcingStreamThatCopiesRestoredMessagesAgainIsReported(String version, boolean said) {
         World lost = LostSite.of(version);
         lost.stream("foo").more =
                 ",\"sources\":[{\"name\":\"usr\",\"subject_transforms\":[{\"src\":\">\"}]},{\"name\":\"usr3\"}]";
@@ -163,7 +163,7 @@ final class FromBackupTest {
     /** The backup ends at 44. */
     @ParameterizedTest
     @CsvSource({"44, false", "45, true"})
-    void aMirrorThatHasMoreThanTheBackupIsNamed(long last, boolean named) {
+    void mirrorAheadOfBackupIsReported(long last, boolean named) {
         World lost = LostSite.of("2.14.5");
         lost.stream("r1em").more = ",\"mirror\":{\"name\":\"usr3\"}";
         lost.stream("r1em").subjects = List.of();
@@ -181,7 +181,7 @@ final class FromBackupTest {
     }
 
     @Test
-    void aBackupOfWhatSurvivesIsNotTouched() {
+    void survivingStreamIsNotRestoredFromBackup() {
         var kept = Map.of(new StreamId("APP", "foo"), BACKUP, new StreamId("OTHER", "usr3"), BACKUP);
 
         assertThat(LostSite.planned(LostSite.recover("2.10.27", kept)).steps())
@@ -189,7 +189,7 @@ final class FromBackupTest {
     }
 
     @Test
-    void aLossReportThatKeepsQuietOfTheBackupIsFound() {
+    void verifierRejectsLossReportThatOmitsBackup() {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
         var quiet = new ArrayList<LossEntry>();
         plan.losses()
@@ -209,7 +209,7 @@ final class FromBackupTest {
     }
 
     @Test
-    void aLossReportThatForgetsTheStreamOfABackupIsFound() {
+    void verifierRejectsLossReportThatOmitsRestoredStream() {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
         var fewer = new ArrayList<>(plan.losses());
         fewer.removeIf(l -> l.backup() != null);
@@ -220,7 +220,7 @@ final class FromBackupTest {
     }
 
     @Test
-    void aLossReportThatPromisesABackupThatNobodyRestoresIsFound() {
+    void verifierRejectsLossReportWithBackupThatNoStepRestores() {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
 
         assertThat(prove("2.10.27", Altered.without(plan, step(plan))).violations())
@@ -228,7 +228,7 @@ final class FromBackupTest {
     }
 
     @Test
-    void aBackupNeverReplacesWhatASurvivorHolds() {
+    void backupNeverReplacesSurvivingReplica() {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
         var foo = new RestoreStream(new StreamId("APP", "foo"), 3, List.of("dc:2"), BACKUP);
         Plan wrong = Altered.steps(plan, s -> s.action().backup() != null ? Altered.action(s, foo) : s);

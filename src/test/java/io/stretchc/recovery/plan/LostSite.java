@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster that has lost the site {@code us}: what {@link World} shows of it, and what the planner says. */
+/** Fixtures for a cluster that has lost the site {@code us}: its states, topologies and plans. */
 public final class LostSite {
     public static final String TEXT = Topologies.STRETCH.replace("placements:\n", """
               - { name: emea_5, ports: { client: 4236, cluster: 4256, monitor: 8236 }, dc: nope }
@@ -56,19 +56,19 @@ public final class LostSite {
                         dc: 2
                     """));
 
-    /** The same, in which they are a site. */
+    /** The topology in which the servers that are lost together form a site. */
     static final ResolvedTopology APART = FailureScope.in(WHOLE, SCATTERED);
 
     public static final Plan.Source SOURCE = Topologies.source(TEXT);
 
     private LostSite() {}
 
-    /** Streams of every fate, all of {@code us} killed, on this version. */
+    /** Returns a cluster with streams of every impact, after all servers of {@code us} were killed. */
     public static World of(String version) {
         return whole(version).killed("us_1", "us_2", "us_3").leaderless();
     }
 
-    /** The same before the loss. */
+    /** Returns the cluster of {@link #of} before the loss. */
     public static World whole(String version) {
         World world = World.healthy();
         var em2 = new World.Stream("emea_2", "emea_3", "us_3");
@@ -83,7 +83,7 @@ public final class LostSite {
         return world;
     }
 
-    /** Streams of every fate, and {@code em2} copies from {@code foo}, which moves. */
+    /** Returns the lost site with a stream {@code em2} that copies from {@code foo}, which must move. */
     static World copied(String version) {
         World world = of(version);
         world.stream("em2").more = ",\"sources\":[{\"name\":\"foo\"}]";
@@ -104,7 +104,7 @@ public final class LostSite {
         return world;
     }
 
-    /** The same, with two streams of five replicas, for which too few servers are left: of one a majority is alive. */
+    /** Returns a loss that leaves too few servers for two five-replica streams, one of which keeps its quorum. */
     static World five(String version) {
         World world = of(version);
         for (String name : List.of("five", "most")) {
@@ -118,7 +118,7 @@ public final class LostSite {
         return world.killed("us_1", "us_2", "us_3").leaderless();
     }
 
-    /** The same, with no copy left of the declared stream {@code foo}. */
+    /** Returns a loss that leaves no replica of the declared stream {@code foo}. */
     static World withoutFoo(String version) {
         World world = of(version);
         world.stream("foo").members.clear();
@@ -127,7 +127,7 @@ public final class LostSite {
         return world;
     }
 
-    /** The same cluster in the simulator. */
+    /** Returns the cluster of {@link #of} as a state of the simulator. */
     public static io.stretchc.recovery.simulate.World world(String version) {
         return io.stretchc.recovery.simulate.World.of(of(version).look(), RICH);
     }
@@ -159,7 +159,7 @@ public final class LostSite {
         return planned(result(of(version), RICH, new Scenario.Recover(new SiteName("us")), null));
     }
 
-    /** The same with so many more streams, each 1 MB larger than the one before it, and with one copy left. */
+    /** Plans a recovery with many more streams, each with one surviving replica and 1 MB larger than the last. */
     public static Plan recoverMany(int streams, String version) {
         World world = of(version);
         for (int i = 0; i < streams; i++) {

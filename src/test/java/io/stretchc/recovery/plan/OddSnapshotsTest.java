@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Contradiction;
@@ -11,8 +12,7 @@ import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.simulate.Proof;
-import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -62,14 +62,14 @@ public class OddSnapshotsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void everySnapshotGetsAPlanThatHoldsTheLawsOrAReason(long seed) {
+    void oddSnapshotGetsSafePlanOrRefusal(long seed) {
         check(seed);
     }
 
     @Tag("exhaustive")
     @ParameterizedTest
     @MethodSource("moreSeeds")
-    void soItIsWithManyMore(long seed) {
+    void manyMoreOddSnapshotsGetSafePlanOrRefusal(long seed) {
         check(seed);
     }
 
@@ -97,12 +97,10 @@ public class OddSnapshotsTest {
             var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, odd, "sha256:s", null);
             PlanResult result = Planner.plan(input, scenario);
             if (result instanceof PlanResult.Planned planned) {
-                Proof proof = Simulator.prove(start, planned.plan());
-                // a plan that could not be carried out to its end is refused with that reason
-                assertThat(proof.violations())
-                        .filteredOn(v -> !v.byState())
+                // The verifier refuses a plan that this state cannot complete, and throws for a bug of the planner.
+                assertThatCode(() -> new PlanVerifier().verify(input, result))
                         .as("seed %d, %s: %s%n%s", seed, scenario, LostSite.ids(planned.plan()), Oddity.told(odd))
-                        .isEmpty();
+                        .doesNotThrowAnyException();
             } else if (result instanceof PlanResult.Refused refused) {
                 assertThat(refused.reasons())
                         .isNotEmpty()

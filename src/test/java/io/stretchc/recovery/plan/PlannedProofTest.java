@@ -15,13 +15,13 @@ class PlannedProofTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void everyPrefixOfARecoveryHoldsTheLaws(String version) {
+    void everyPrefixOfRecoveryKeepsSafetyRules(String version) {
         proved(LostSite.world(version), LostSite.recover(version));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
-    void everyPrefixOfABridgeHoldsTheLaws(String version) {
+    void everyPrefixOfBridgeKeepsSafetyRules(String version) {
         proved(
                 LostSite.world(version),
                 LostSite.planned(LostSite.result(LostSite.of(version), LostSite.RICH, new Scenario.Bridge(US), null)));
@@ -29,19 +29,19 @@ class PlannedProofTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void everyPrefixOfARestoreHoldsTheLaws(String version) {
+    void everyPrefixOfRestoreKeepsSafetyRules(String version) {
         proved(seen(AfterRecovery.recovered(version)), AfterRecovery.restore(version));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
-    void everyPrefixOfAReturnHoldsTheLaws(String version) {
-        proved(seen(AfterRecovery.bridged(version)), AfterRecovery.back(version));
+    void everyPrefixOfReturnKeepsSafetyRules(String version) {
+        proved(seen(AfterRecovery.bridged(version)), AfterRecovery.returnPlan(version));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.5", "2.15.1"})
-    void everyPrefixOfARefillHoldsTheLaws(String version) {
+    void everyPrefixOfRefillKeepsSafetyRules(String version) {
         proved(SilentServer.blankLeader(version), SilentServer.refill(version));
     }
 

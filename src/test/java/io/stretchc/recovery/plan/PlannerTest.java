@@ -46,7 +46,7 @@ class PlannerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17"})
-    void upTo211OneArbiterVotesStreamsMoveThenTheDeadAreRemovedThenTheArbiter(String version) {
+    void upTo211RecoveryStartsArbiterMovesStreamsThenRemovesDeadMembers(String version) {
         assertThat(LostSite.ids(LostSite.recover(version)))
                 .containsExactly(
                         "census",
@@ -69,7 +69,7 @@ class PlannerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.0", "2.12.8", "2.12.13", "2.14.0", "2.14.3"})
-    void from212AsManyNewServersAsDeadOnesStartTogether(String version) {
+    void from212RecoveryStartsOneNewServerPerDeadMember(String version) {
         Plan plan = LostSite.recover(version);
 
         assertThat(plan.strategy().technique()).isEqualTo(Technique.NEW_SERVERS);
@@ -93,7 +93,7 @@ class PlannerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.14", "2.12.15", "2.14.4", "2.14.5"})
-    void whereNewNamesAreIgnoredAllStandInsStartAndNobodyIsRemoved(String version) {
+    void recoveryUsesStandInsAndRemovesNoMemberWhereNewNamesAreIgnored(String version) {
         Plan plan = LostSite.recover(version);
 
         assertThat(plan.strategy().technique()).isEqualTo(Technique.STAND_INS);
@@ -117,7 +117,7 @@ class PlannerTest {
     }
 
     @Test
-    void beforeAStandInStartsAllSurvivorsMustAnswer() {
+    void standInStartsOnlyIfAllSurvivorsAreReachable() {
         Plan plan = LostSite.recover("2.12.15");
 
         assertThat(plan.steps()).filteredOn(s -> s.action().starts() != null).allSatisfy(s -> {
@@ -128,7 +128,7 @@ class PlannerTest {
     }
 
     @Test
-    void from215TheRescueComesFirstThenAllDeadAreRemovedThenStreamsMove() {
+    void from215RecoveryRescuesRemovesDeadMembersThenMovesStreams() {
         Plan plan = LostSite.recover("2.15.1");
 
         assertThat(plan.strategy().technique()).isEqualTo(Technique.RESCUE);
@@ -154,7 +154,7 @@ class PlannerTest {
 
     /** For some seconds after the loss a survivor that led goes on naming itself. */
     @Test
-    void aLeaderWithoutFollowersIsNoLeader() {
+    void metaLeaderWithoutQuorumDoesNotCount() {
         World world = LostSite.of("2.10.27").claimedBy("emea_1");
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
@@ -164,7 +164,7 @@ class PlannerTest {
     }
 
     @Test
-    void theLossReportSaysWhatEachStreamHasLeft() {
+    void lossReportListsSurvivingReplicasOfEachStream() {
         Plan plan = LostSite.recover("2.10.27");
 
         assertThat(loss(plan, "foo").fate()).isEqualTo(Fate.ONE_COPY_ALIVE);
@@ -175,21 +175,21 @@ class PlannerTest {
     }
 
     @Test
-    void aSingleReplicaThatIsAliveIsNamedThoughNothingHappensToIt() {
+    void unaffectedSingleReplicaStreamCausesWarning() {
         assertThat(LostSite.recover("2.10.27").warnings())
                 .contains("1 stream has a single replica, on a survivor, and is not affected; no other server has it:"
                         + " `APP/r1em`.");
     }
 
     @Test
-    void theFirstForcedMoveIsThePointOfNoReturn() {
+    void firstForcedMoveIsPointOfNoReturn() {
         assertThat(LostSite.recover("2.10.27").pointOfNoReturn()).isEqualTo(new StepId("move-APP-foo"));
         assertThat(LostSite.recover("2.12.15").pointOfNoReturn()).isEqualTo(new StepId("start-us_1"));
         assertThat(LostSite.recover("2.15.1").pointOfNoReturn()).isEqualTo(new StepId("remove-us_1"));
     }
 
     @Test
-    void whatLargeMovesCopyIsSaidWithItsTime() {
+    void largeMovesAreReportedWithVolumeAndDuration() {
         World world = LostSite.of("2.10.27");
         world.stream("foo").messages.put("emea_1", 400_000_000L);
 
@@ -199,7 +199,7 @@ class PlannerTest {
     }
 
     @Test
-    void aMinorityStreamMovesToTheTagsOfTheSurvivingSiteAndWaitsForItsSequence() {
+    void streamWithoutQuorumMovesToSurvivingSiteAndAwaitsItsSequence() {
         Plan plan = LostSite.recover("2.11.17");
 
         assertThat(step(plan, "move-APP-foo").action())
@@ -211,7 +211,7 @@ class PlannerTest {
     }
 
     @Test
-    void noStepMovesAndScalesAndNobodyIsRemovedBeforeTheWaitsUpTo214() {
+    void upTo214NoStepMovesAndScalesAndRemovalsFollowWaits() {
         for (String version : List.of("2.10.27", "2.12.8", "2.14.0")) {
             List<String> ids = LostSite.ids(LostSite.recover(version));
             assertThat(ids.indexOf("await-APP-foo")).isLessThan(ids.indexOf("remove-us_1"));
@@ -219,12 +219,12 @@ class PlannerTest {
     }
 
     @Test
-    void theSamePlanForTheSameInput() {
+    void sameInputGivesSamePlan() {
         assertThat(LostSite.recover("2.10.27")).isEqualTo(LostSite.recover("2.10.27"));
     }
 
     @Test
-    void aSiteOfWhichAServerAnswersIsNotLost() {
+    void recoveryIsRefusedIfServerOfLostSiteIsReachable() {
         World world = LostSite.of("2.10.27").started("us_2");
 
         assertThat(reasons(world, RECOVER)).containsExactly(Reason.LOST_ANSWERS);
@@ -232,7 +232,7 @@ class PlannerTest {
     }
 
     @Test
-    void missingReservesAreNamedWithTheCommandThatMakesThem() {
+    void refusalForMissingStandbysNamesCommandThatCreatesThem() {
         List<Refusal> refusals =
                 LostSite.refused(LostSite.result(LostSite.of("2.12.15"), World.TOPOLOGY, RECOVER, null));
 
@@ -247,7 +247,7 @@ class PlannerTest {
     }
 
     @Test
-    void aTechniqueThatTheVersionDoesNotKnowIsRefused() {
+    void techniqueUnsupportedByVersionIsRefused() {
         assertThat(LostSite.refused(LostSite.result(LostSite.of("2.10.27"), LostSite.RICH, RECOVER, Technique.RESCUE)))
                 .singleElement()
                 .satisfies(r -> assertThat(r.reason()).isEqualTo(Reason.TECHNIQUE));
@@ -259,7 +259,7 @@ class PlannerTest {
     }
 
     @Test
-    void mixedVersionsOfDifferentProceduresAreRefusedAndOthersFollowTheOldest() {
+    void mixedVersionsAreRefusedOnlyIfTheirTechniquesDiffer() {
         World world = LostSite.of("2.12.15");
         world.server("emea_2").version = "2.11.17";
         World near = LostSite.of("2.11.17");
@@ -273,7 +273,7 @@ class PlannerTest {
 
     @ParameterizedTest
     @CsvSource({"2.16.0, 2.15.4", "2.15.5, 2.15.4", "2.12.16, 2.12.15", "2.10.30, 2.10.29"})
-    void onANewerReleaseThePlanIsThatOfTheNewestKnownOneAndSaysSo(String newer, String known) {
+    void unknownNewerVersionIsPlannedLikeNewestKnownWithWarning(String newer, String known) {
         Plan plan = LostSite.recover(newer);
 
         assertThat(LostSite.ids(plan)).isEqualTo(LostSite.ids(LostSite.recover(known)));
@@ -286,13 +286,13 @@ class PlannerTest {
     }
 
     @Test
-    void twoLeadersAreASplit() {
+    void twoMetaLeadersAreRefusedAsSplit() {
         assertThat(reasons(LostSite.of("2.10.27").claimedBy("emea_1", "emea_2"), RECOVER))
                 .containsExactly(Reason.SPLIT);
     }
 
     @Test
-    void aMinorityStreamWithoutAPlaceForAllItsReplicasIsScaledToWhatIsLeft() {
+    void streamWithoutQuorumOrFallbackIsScaledDown() {
         World world = LostSite.of("2.10.27");
         world.stream("foo").replicas = 5;
 
@@ -302,7 +302,7 @@ class PlannerTest {
     }
 
     @Test
-    void bridgingStartsTheArbiterRemovesNobodyAndMovesNothing() {
+    void bridgeStartsArbiterAndNeitherRemovesNorMoves() {
         Plan plan = LostSite.planned(LostSite.result(LostSite.of("2.10.27"), LostSite.RICH, BRIDGE, null));
 
         assertThat(LostSite.ids(plan)).containsExactly("census", "attest-us", "start-emea_4", "await-leader", "verify");
@@ -311,12 +311,12 @@ class PlannerTest {
     }
 
     @Test
-    void bridgingWithStandInsIsRefusedSinceTheyHaveTheNamesOfThoseThatComeBack() {
+    void bridgeWithStandInsIsRefused() {
         assertThat(reasons(LostSite.of("2.12.15"), BRIDGE)).containsExactly(Reason.TECHNIQUE);
     }
 
     @Test
-    void bridgingWithARescueSaysThatItLastsFiveMinutes() {
+    void bridgeWithRescueWarnsOfFiveMinuteLimit() {
         Plan plan = LostSite.planned(LostSite.result(LostSite.of("2.15.1"), LostSite.RICH, BRIDGE, null));
 
         assertThat(LostSite.ids(plan)).containsExactly("census", "attest-us", "rescue", "await-leader", "verify");
@@ -324,7 +324,7 @@ class PlannerTest {
     }
 
     @Test
-    void withALeaderThereIsNothingToBridge() {
+    void bridgeHasNothingToDoIfMetaLeaderExists() {
         World world = World.healthy().killed("us_1").claimedBy("emea_1");
 
         assertThat(LostSite.result(world, LostSite.RICH, new Scenario.Bridge(new SiteName("emea")), null))
@@ -335,7 +335,7 @@ class PlannerTest {
     }
 
     @Test
-    void anInterruptedRecoveryIsPlannedOnFromWhereItStands() {
+    void interruptedRecoveryIsReplannedFromCurrentState() {
         World world = LostSite.of("2.10.27")
                 .started("emea_4")
                 .counting(6, "emea_1", "emea_2", "emea_3", "emea_4", "us_2", "us_3")
@@ -350,7 +350,7 @@ class PlannerTest {
     }
 
     @Test
-    void aDeclaredStreamWithoutACopyIsCreatedAnewUnlessSomebodySilentMayHoldIt() {
+    void lostDeclaredStreamIsRecreatedUnlessUnreachableServerMayHoldIt() {
         World world = LostSite.withoutFoo("2.11.17");
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
@@ -366,7 +366,7 @@ class PlannerTest {
 
     /** Whether the meta leader lists a stream without a copy depends on the login, but the plan must not. */
     @Test
-    void aDeclaredStreamWithoutACopyIsTreatedTheSameListedOrNot() {
+    void lostDeclaredStreamIsTreatedAlikeWhetherListedOrNot() {
         ClusterSnapshot listed = LostSite.withoutFoo("2.15.3").look();
         List<StreamState> others =
                 listed.streams().stream().filter(s -> !s.name().equals("foo")).toList();
@@ -404,7 +404,7 @@ class PlannerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
-    void whatTheRemovalsBringBackEmptyIsSaidInTheLossReport(String version) {
+    void streamRevivedEmptyByRemovalsIsInLossReport(String version) {
         World world = withOrders(version, "us_1", "us_2", "us_3");
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
@@ -415,7 +415,7 @@ class PlannerTest {
     }
 
     @Test
-    void aStreamWhoseOnlyHolderIsAwayElsewhereIsNotRefilledWithoutIt() {
+    void streamWhoseOnlyHolderIsUnreachableElsewhereIsNotRefilled() {
         World world = withOrders("2.10.27", "us_1", "us_2", "emea_3").killed("emea_3");
         world.counting(3, "emea_1", "emea_2", "us_1").claimedBy("emea_1");
 
@@ -426,7 +426,7 @@ class PlannerTest {
     }
 
     @Test
-    void aPersonsWordIsNeverTakenFromWhatIsSeen() {
+    void operatorConfirmationIsNeverInferredFromSnapshot() {
         Plan plan = LostSite.recover("2.10.27");
 
         assertThat(step(plan, "attest-us").after()).isEmpty();
@@ -435,7 +435,7 @@ class PlannerTest {
     }
 
     @Test
-    void everyStepOfTenThousandStreamsIsPlanned() {
+    void recoveryOfTenThousandStreamsHasAllSteps() {
         World world = LostSite.of("2.10.27");
         for (int i = 0; i < 10_000; i++) {
             var stream = new World.Stream("emea_1", "us_1", "us_2");
@@ -453,7 +453,7 @@ class PlannerTest {
 
     /** Without them, nats-server ends at once: it cannot read what its configuration includes. */
     @Test
-    void filesThatAReserveIncludesAreNamedBeforeTheCommandThatStartsIt() {
+    void startOfStandbyNamesIncludedFilesBeforeCommand() {
         ResolvedTopology topology = Topologies.resolve(LostSite.TEXT
                 .replace("  sync_interval: always\n", "  extra: { include: secrets/servers.conf }\n")
                 .replace("password: { env: NATS_APP }", "password: { file: app.conf }"));
@@ -466,7 +466,7 @@ class PlannerTest {
     }
 
     @Test
-    void anUnknownSiteIsRefused() {
+    void recoveryOfUnknownSiteIsRefused() {
         assertThat(reasons(LostSite.of("2.10.27"), new Scenario.Recover(new SiteName("mars"))))
                 .containsExactly(Reason.UNKNOWN_SITE);
     }
@@ -496,7 +496,7 @@ class PlannerTest {
 
     /** The site dies while new servers wait to be added. */
     @Test
-    void declaredServersThatHaveNotJoinedDoNotHinderARecovery() {
+    void declaredServersThatNeverJoinedDoNotBlockRecovery() {
         String more =
                 "      - { name: %s_9, ports: { client: 4399, cluster: 4398, monitor: 8399 } }\n    arbiters:\n      - { name: %s_4";
         String elsewhere =
@@ -526,7 +526,7 @@ class PlannerTest {
     /** Somebody created the stream between two runs of the recovery, and it got a replica on the arbiter. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17"})
-    void anArbiterThatHoldsMessagesLeavesLast(String version) {
+    void arbiterThatHoldsMessagesLeavesLast(String version) {
         World world = LostSite.whole(version).joined("emea_4");
         world.server("emea_4").version = version;
         var made = new World.Stream("emea_4", "emea_2", "us_1");
@@ -544,7 +544,7 @@ class PlannerTest {
 
     /** A former member leads no more, and the new ones have not learned of each other (2.12.15). */
     @Test
-    void aMoveThatStandsStillIsAwaitedAndOnlyTheFormerMemberHasTheMessages() {
+    void stalledMoveWithOrphanedReplicaIsAwaited() {
         World world = LostSite.of("2.10.27");
         var moved = new World.Stream("emea_2", "emea_3");
         moved.replicas = 2;

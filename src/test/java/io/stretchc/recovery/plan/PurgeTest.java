@@ -26,7 +26,7 @@ class PurgeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void streamsLetGoThenTheMetaGroupThenReserves(String version) {
+    void purgeCleansStreamsThenMetaGroupThenStopsStandbys(String version) {
         Plan plan = Former.purge(version);
 
         assertThat(LostSite.ids(plan))
@@ -47,7 +47,7 @@ class PurgeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.5"})
-    void aNamelessPeerOfAStreamGoesByTheRemovalWhereNoStreamTakesAnId(String version) {
+    void unnamedPeerLeavesByMemberRemovalIfVersionRejectsPeerIds(String version) {
         Plan plan = LostSite.planned(plan(nameless(version)));
 
         assertThat(LostSite.ids(plan))
@@ -58,7 +58,7 @@ class PurgeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.8", "2.12.15", "2.14.0", "2.15.1"})
-    void aNamelessPeerOfAStreamGoesFirstWhereItTakesAnId(String version) {
+    void unnamedPeerLeavesStreamFirstIfVersionAcceptsPeerIds(String version) {
         Plan plan = LostSite.planned(plan(nameless(version)));
 
         assertThat(LostSite.ids(plan))
@@ -74,7 +74,7 @@ class PurgeTest {
     }
 
     @Test
-    void aNamelessPeerThatIsNoMemberAnyMoreTakesADetour() {
+    void unnamedPeerOutsideMetaGroupNeedsDetour() {
         World world = nameless("2.10.27").counting(6, ALL.toArray(String[]::new));
         Plan plan = LostSite.planned(plan(world));
 
@@ -108,7 +108,7 @@ class PurgeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.15", "2.14.5", "2.15.1"})
-    void twoDeadPeersOfAStreamLeaveOneAfterTheOther(String version) {
+    void twoDeadPeersLeaveStreamOneAtATime(String version) {
         World world = five(version).offline("us_8", "us_9");
         Plan plan = LostSite.planned(plan(world));
 
@@ -129,7 +129,7 @@ class PurgeTest {
     }
 
     @Test
-    void whoIsNotOfflineYetCouldBeGivenTheReplicaAgain() {
+    void purgeIsRefusedWhileDeadPeerCouldBeChosenAgain() {
         assertThat(LostSite.refused(plan(five("2.15.1").offline("us_8"))))
                 .singleElement()
                 .satisfies(r -> {
@@ -139,7 +139,7 @@ class PurgeTest {
     }
 
     @Test
-    void aDeadPeerLeavesBeforeOneThatAnswers() {
+    void deadPeerLeavesBeforeReachablePeer() {
         World world = five("2.10.27").offline("us_8", "us_9");
         world.joined("us_2.1");
         World.Stream foo = world.stream("foo");
@@ -179,12 +179,12 @@ class PurgeTest {
     }
 
     @Test
-    void wholeClustersHaveNoTraces() {
+    void healthyClusterHasNothingToPurge() {
         assertThat(plan(World.healthy())).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
-    void whoWasRemovedWhileItRanIsStopped() {
+    void serverRemovedWhileRunningIsStopped() {
         World world = World.healthy().started("us_9");
         world.server("us_9").jetstream = ServerState.JetStream.DISABLED;
         Plan plan = LostSite.planned(plan(world));
@@ -194,14 +194,14 @@ class PurgeTest {
     }
 
     @Test
-    void aStrangerThatTakesPartIsNotEvicted() {
+    void activeUndeclaredMemberIsNotPurged() {
         assertThat(LostSite.refused(plan(World.healthy().joined("us_9"))))
                 .extracting(Refusal::reason)
                 .containsExactly(Reason.STRANGER);
     }
 
     @Test
-    void aReplacementBesideItsOriginalIsWithdrawnThoughItMightLead() {
+    void replacementBesideItsOriginalIsRemovedEvenIfItMayLead() {
         World world = World.healthy().joined("us_2.1");
         Plan plan = LostSite.planned(plan(world));
 
@@ -210,14 +210,14 @@ class PurgeTest {
     }
 
     @Test
-    void anArbiterIsNoTraceWhileAServerIsAway() {
+    void arbiterIsNotPurgedWhileServerIsDown() {
         assertThat(LostSite.refused(plan(World.healthy().joined("emea_4").killed("us_3"))))
                 .extracting(Refusal::reason)
                 .contains(Reason.UNFINISHED);
     }
 
     @Test
-    void aStreamThatNobodyElseCanHoldKeepsItsPeer() {
+    void streamWithoutOtherCandidateKeepsStalePeer() {
         World world = Former.traces("2.10.27");
         world.stream("foo").placement = List.of("ha:9");
         assertThat(LostSite.refused(plan(world))).extracting(Refusal::reason).contains(Reason.NOWHERE_TO_GO);

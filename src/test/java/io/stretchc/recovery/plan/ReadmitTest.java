@@ -40,7 +40,7 @@ class ReadmitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void aFollowerIsRestartedAndLeadsThenTheServerStartsEmpty(String version) {
+    void followerRestartsAndLeadsBeforeServerStartsEmpty(String version) {
         Plan plan = Former.readmit(version);
 
         assertThat(LostSite.ids(plan))
@@ -59,7 +59,7 @@ class ReadmitTest {
     }
 
     @Test
-    void theRestartIsSeenByAnotherProcess() {
+    void restartIsConfirmedByNewProcessId() {
         Step restart = Former.readmit("2.10.27").steps().get(1);
 
         assertThat(restart.after()).contains(new Restarted(new ServerName("emea_2"), "Nemea_2"));
@@ -67,7 +67,7 @@ class ReadmitTest {
     }
 
     @Test
-    void storesAreKeptWhenAsked() {
+    void readmissionKeepsStoresOnRequest() {
         Plan plan = LostSite.planned(
                 LostSite.result(Former.removed("2.15.1", "us_1"), LostSite.RICH, readmit(true, "us_1"), null));
 
@@ -78,7 +78,7 @@ class ReadmitTest {
     }
 
     @Test
-    void aServerThatRunsAndIsRefusedIsStoppedAndStartsAnew() {
+    void runningRefusedServerIsStoppedAndStartedAgain() {
         World world = Former.removed("2.12.15", "us_1").started("us_1");
         world.server("us_1").version = "2.12.15";
         world.server("us_1").tags = World.healthy().server("us_1").tags;
@@ -92,7 +92,7 @@ class ReadmitTest {
 
     /** Its store holds its copies: emptied, as a readmission does, the only copy of a stream would be gone. */
     @Test
-    void aMemberThatSwitchedItsJetStreamOffIsNotReadmitted() {
+    void memberWithDisabledJetStreamIsNotReadmitted() {
         World world = World.healthy();
         world.server("us_2").jetstream = ServerState.JetStream.DISABLED;
 
@@ -107,7 +107,7 @@ class ReadmitTest {
 
     /** A plan would take it for a stream without a copy, and create it anew or restore it. */
     @Test
-    void nothingIsPlannedWhileServersDoNotServeAStream() {
+    void readmissionIsRefusedWhileStreamIsNotServed() {
         World world = World.healthy();
         world.stream("foo").refused = "stream is offline: unsupported";
 
@@ -118,7 +118,7 @@ class ReadmitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
-    void severalServersTakeOneRestart(String version) {
+    void severalServersAreReadmittedWithOneRestart(String version) {
         World world = Former.removed(version, "us_2", "us_3");
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_3", "us_2"), null));
 
@@ -130,7 +130,7 @@ class ReadmitTest {
     /** Of six members three are left, and one of them can be away. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
-    void aWholeSiteComesBackUnderItsOldNames(String version) {
+    void entireSiteRejoinsUnderOldNames(String version) {
         io.stretchc.recovery.simulate.World world = AfterRecovery.recovered(version);
         var scenario = new Scenario.Restore(US, true);
         Plan plan = LostSite.planned(AfterRecovery.result(world, scenario));
@@ -141,7 +141,7 @@ class ReadmitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
-    void standInsChangePlacesWithTheirOriginalsOneByOne(String version) {
+    void originalsReplaceStandInsOneAtATime(String version) {
         io.stretchc.recovery.simulate.World world = AfterRecovery.recovered(version);
         Plan plan = LostSite.planned(AfterRecovery.result(world, new Scenario.Restore(US, true)));
 
@@ -154,7 +154,7 @@ class ReadmitTest {
     /** As after a lost server that returned, and was stopped again. */
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
-    void aMemberForWhichNobodyStandsInComesBackBeforeTheOthers(String version) {
+    void stoppedMemberWithoutStandInStartsFirst(String version) {
         var us3 = new StopServer(new ServerName("us_3"), Role.STAND_IN);
         io.stretchc.recovery.simulate.World world = AfterRecovery.after(AfterRecovery.recovered(version), us3);
         Plan plan = LostSite.planned(AfterRecovery.result(world, new Scenario.Restore(US, true)));
@@ -168,7 +168,7 @@ class ReadmitTest {
     /** Their originals come empty: three copies give way one by one, and a single one moves to other servers before. */
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
-    void whatOnlyStandInsHoldIsKept(String version) {
+    void streamHeldOnlyByStandInsIsPreserved(String version) {
         io.stretchc.recovery.simulate.World recovered = AfterRecovery.recovered(version);
         io.stretchc.recovery.simulate.World world =
                 written(written(recovered, "usr3", "us_1", "us_2", "us_3"), "r1em", "us_2");
@@ -183,7 +183,7 @@ class ReadmitTest {
 
     /** A plan can say that a stream needs no tags any more, also by hand and in its file. */
     @Test
-    void aStreamWithoutPlacementGoesBackToNone() throws IOException {
+    void streamWithoutPlacementReturnsToNoPlacement() throws IOException {
         io.stretchc.recovery.simulate.World recovered = AfterRecovery.recovered("2.12.15");
         var streams = new TreeMap<>(recovered.streams());
         var anywhere = new StreamId("APP", "anywhere");
@@ -241,7 +241,7 @@ class ReadmitTest {
     /** Servers of two sites are one set, and the leaders belong in the sites that the topology gives them. */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
-    void serversThatWereLostTogetherComeBackAndLeadInTheirOwnSites(String version) {
+    void serversLostTogetherRejoinAndLeadInTheirOwnSites(String version) {
         PlannedScenario lost = PlannedScenario.of("recover-scattered", version);
         io.stretchc.recovery.simulate.World world =
                 PlannedScenario.counting(AfterRecovery.after(lost.start(), lost.plan()), LostSite.APART);
@@ -261,13 +261,13 @@ class ReadmitTest {
     }
 
     @Test
-    void whoIsAMemberNeedsNothing() {
+    void currentMemberNeedsNoReadmission() {
         assertThat(LostSite.result(World.healthy(), LostSite.RICH, readmit(false, "us_1"), null))
                 .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
-    void whoIsAMemberIsNeitherStoppedNorEmptiedBesideOneThatIsNot() {
+    void currentMemberIsUntouchedWhenAnotherIsReadmitted() {
         World world = Former.removed("2.15.1", "us_1");
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2"), null));
 
@@ -277,7 +277,7 @@ class ReadmitTest {
     }
 
     @Test
-    void whoIsAMemberIsNotReadmittedThoughItsStreamsAreAway() {
+    void currentMemberIsNotReadmittedWhenOnlyItsStreamsAreAway() {
         World world = World.healthy();
         world.stream("foo").placement = List.of("dc:1");
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_1"), null));
@@ -288,7 +288,7 @@ class ReadmitTest {
     }
 
     @Test
-    void whatIsRefused() {
+    void readmissionIsRefusedWhenItsPreconditionsFail() {
         refused(World.healthy(), Reason.UNKNOWN_SERVER, "nobody");
         refused(Former.removed("2.10.27", "us_1").leaderless(), Reason.NO_LEADER, "us_1");
         refused(World.healthy().killed("us_3"), Reason.NOT_BACK, "us_3");
@@ -302,7 +302,7 @@ class ReadmitTest {
 
     /** Every follower holds a stream that would lose its majority. */
     @Test
-    void noRestartThatCostsAMajority() {
+    void noFollowerRestartsIfThatCostsQuorum() {
         assertThat(LostSite.refused(withoutARestart("2.10.27")))
                 .anyMatch(r ->
                         r.reason() == Reason.SURVIVORS_MISSING && r.sentence().contains("needed for the majority"));
@@ -316,7 +316,7 @@ class ReadmitTest {
 
     /** A stream of two replicas stops for some seconds, whichever of its servers is restarted. */
     @Test
-    void aStreamOfTwoReplicasWaitsForTheRestart() {
+    void twoReplicaStreamIsInterruptedByRestart() {
         World world = Former.removed("2.10.27", "us_1", "us_2", "us_3");
         world.stream("foo").members = new java.util.ArrayList<>(List.of("emea_1", "emea_2"));
         world.stream("foo").messages.put("emea_2", 5L);

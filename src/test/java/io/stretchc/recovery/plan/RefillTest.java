@@ -13,13 +13,13 @@ class RefillTest {
     private static final String VERSION = "2.12.15";
 
     @Test
-    void withoutSuchALeaderThereIsNothingToDo() {
+    void refillHasNothingToDoIfNoLeaderIsBehind() {
         assertThat(SilentServer.planned(World.healthy(), new Scenario.Refill()))
                 .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
-    void upTo211TheFullestCopyLeadsBeforeTheSecondEmptyServerStarts() {
+    void upTo211CompleteReplicaLeadsBeforeSecondEmptyServerStarts() {
         assertThat(start(SilentServer.refill("2.11.17"))).hasAtLeastOneElementOfType(StreamLed.class);
         assertThat(start(SilentServer.refill(VERSION)))
                 .as("all must vote")
@@ -35,7 +35,7 @@ class RefillTest {
     }
 
     @Test
-    void aServerWithTheOnlyCopyOfAnotherStreamIsNotEmptied() {
+    void serverWithOnlyReplicaOfAnotherStreamIsNotEmptied() {
         World world = SilentServer.blankLed(VERSION).with("other", new World.Stream("us_1"));
 
         assertThat(SilentServer.planned(world, new Scenario.Refill()))
@@ -49,7 +49,7 @@ class RefillTest {
     }
 
     @Test
-    void untilThenNoStreamMoves() {
+    void noStreamMovesWhileLeaderIsBehind() {
         for (Scenario scenario : List.of(new Scenario.Home(), new Scenario.Fallback(List.of(), false))) {
             assertThat(SilentServer.planned(SilentServer.blankLed(VERSION), scenario))
                     .isInstanceOfSatisfying(

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class RefusalTest {
     /** A refusal that is part of another one passes here twice. */
     @Test
-    void aCommandGetsTheTopologyOnce() {
+    void suggestedCommandGetsTopologyArgumentOnlyOnce() {
         var refusal =
                 new Refusal(Refusal.Reason.TECHNIQUE, "No.", "Type `stretchc plan --lost us`, or `nats server ls`.");
 

@@ -24,7 +24,7 @@ class ResumeCopyingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
-    void theLeadersOfTheCopiesStepDownOnceTheStreamHasMoved(String version) {
+    void copyingStreamsStepDownAfterOriginMoved(String version) {
         Plan plan = recover(LostSite.copied(version));
         List<String> ids = LostSite.ids(plan);
 
@@ -36,7 +36,7 @@ class ResumeCopyingTest {
     }
 
     @Test
-    void mirrorsCopyTooAndASingleReplicaHasNoOtherLeader() {
+    void mirrorsStepDownButSingleReplicaStreamsDoNot() {
         World world = LostSite.of("2.12.15");
         world.stream("em2").more = ",\"mirror\":{\"name\":\"foo\"}";
         assertThat(LostSite.ids(recover(world))).contains("resume-APP-foo");
@@ -47,7 +47,7 @@ class ResumeCopyingTest {
     }
 
     @Test
-    void aMirrorOfALostStreamIsNamedAsWhatIsLeftOfIt() {
+    void mirrorOfLostStreamIsNamedInLossReport() {
         World world = LostSite.of("2.12.15");
         world.stream("r1em").more = ",\"mirror\":{\"name\":\"usr3\"}";
 
@@ -59,7 +59,7 @@ class ResumeCopyingTest {
 
     /** Its copies are moved next, and a move can undo what was done for the leaders of others. */
     @Test
-    void theLeadersOfTheCopiesGoHomeWhenAllStreamsHaveMoved() {
+    void copyingStreamLeadersReturnToPreferredSiteAfterAllMoves() {
         World world = World.healthy()
                 .with("first", relieved("us_1", "ha:1", ""))
                 .with("moves", relieved("us_2", "ha:2", ",\"sources\":[{\"name\":\"first\"}]"));
@@ -80,7 +80,7 @@ class ResumeCopyingTest {
 
     @ParameterizedTest
     @CsvSource({"2.10.14, false", "2.10.27, true", "2.15.2, true", "2.15.3, false"})
-    void aCopyThatGetsItsSecondReplicaGetsAnotherLeader(String version, boolean needed) {
+    void copyingStreamStepsDownAfterGettingSecondReplica(String version, boolean needed) {
         World world = Former.removed(version, "us_1", "us_2", "us_3");
         world.stream("foo").replicas = 1;
         assertThat(LostSite.ids(restore(world))).doesNotContain("resume-APP-foo");
@@ -94,7 +94,7 @@ class ResumeCopyingTest {
 
     @ParameterizedTest
     @CsvSource({"2.9.25, false", "2.14.10, true", "2.15.3, false"})
-    void messagesThatAreLeftOutAreNamed(String version, boolean some) {
+    void scaleDownThatMaySkipSourcedMessagesCausesWarning(String version, boolean some) {
         World world = LostSite.whole(version);
         world.stream("foo").more = ",\"sources\":[{\"name\":\"em2\"}]";
         Plan plan = LostSite.planned(LostSite.result(
@@ -115,7 +115,7 @@ class ResumeCopyingTest {
     }
 
     @Test
-    void aSingleReplicaThatCopiesNothingGetsOthersForTheTimeBeing() {
+    void stalledSingleReplicaIsTemporarilyScaledUp() {
         var copy = new World.Stream("us_1");
         copy.replicas = 1;
         copy.more = ",\"mirror\":{\"name\":\"foo\"}";

@@ -37,7 +37,7 @@ class ScaledStreamsTest {
     }
 
     @Test
-    void aStreamGoesOnWithTheServersThatHoldItBeforeOthersAreRemoved() {
+    void streamIsScaledToItsHoldersBeforeMembersAreRemoved() {
         Plan plan = LostSite.planned(
                 LostSite.result(LostSite.five("2.10.27"), LostSite.RICH, new Scenario.Recover(US), null));
 
@@ -54,7 +54,7 @@ class ScaledStreamsTest {
     /** It takes no other placement before the move ends (400/10124), and only another number of replicas gives up the lost member. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.10.27", "2.11.17"})
-    void aStreamThatWasBeingMovedOutOfTheLostSiteGoesOnWhereItWasGoing(String version) {
+    void streamMovingOutOfLostSiteKeepsItsDestination(String version) {
         World world = LostSite.of(version);
         var one = new World.Stream("emea_2", "us_2");
         one.replicas = 1;
@@ -74,7 +74,7 @@ class ScaledStreamsTest {
     /** An evacuated site has lost the other one, to which its streams were going, and is closed to streams itself. */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.14.10", "2.15.3"})
-    void aSiteThatWasBeingEvacuatedGoesOnWithoutTheOtherOne(String version) {
+    void siteBeingEvacuatedTakesOverWhenOtherSiteIsLost(String version) {
         World world = LostSite.of(version);
         var one = new World.Stream("emea_2", "us_2");
         one.replicas = 1;
@@ -95,7 +95,7 @@ class ScaledStreamsTest {
     }
 
     @Test
-    void aServerThatIsRelievedStaysSoWhileOthersTakeTheStreams() {
+    void drainedServerStaysDrainedWhileOthersCanTakeStreams() {
         World world = LostSite.of("2.10.27");
         World.Server relieved = world.server("emea_1");
         relieved.tags =
@@ -109,7 +109,7 @@ class ScaledStreamsTest {
     /** It counted like the servers of its site, and has no place when they are back. */
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.10"})
-    void anArbiterThatWasLostWithItsSiteHasAStandInUntilTheSiteIsBack(String version) {
+    void lostArbiterHasStandInUntilSiteIsBack(String version) {
         ResolvedTopology topology = Topologies.resolve(LostSite.TEXT.replace(
                 "  - { for: us_3,",
                 "  - { for: us_4, ports: { client: 4240, cluster: 4260, monitor: 8240 } }\n      - { for: us_3,"));
@@ -132,7 +132,7 @@ class ScaledStreamsTest {
     }
 
     @Test
-    void aStreamThatWasScaledDownIsScaledBackWhenItsSiteIsRestored() {
+    void scaledDownStreamIsScaledBackByRestore() {
         World world = Former.removed("2.10.27", "us_1", "us_2", "us_3");
         world.stream("foo").replicas = 1;
 
@@ -143,7 +143,7 @@ class ScaledStreamsTest {
 
     /** The plan that took them noted so in the stream, as no topology says how many it has. */
     @Test
-    void aStreamThatIsNotDeclaredIsNamedUntilItHasTheReplicasThatAPlanTook() {
+    void undeclaredStreamIsReportedUntilItsReplicasAreRestored() {
         var bar = new World.Stream("emea_1", "us_1");
         bar.replicas = 2;
         bar.more =
@@ -164,7 +164,7 @@ class ScaledStreamsTest {
     }
 
     @Test
-    void aCommandThatScalesAStreamNotesHowManyReplicasItHad() {
+    void manualScaleCommandRecordsFormerReplicas() {
         World world = LostSite.five("2.10.27");
         world.stream("five").more = ",\"num_replicas\":5";
 
@@ -182,7 +182,7 @@ class ScaledStreamsTest {
 
     /** From 2.15 on its missing replicas come by themselves, and one of them is to lead. */
     @Test
-    void aLeaderComesHomeToReplicasThatAreMissingAtFirst() {
+    void leaderMovesHomeToReplicasThatAreInitiallyMissing() {
         World world = Former.removed("2.15.3", "us_1", "us_2", "us_3");
         world.stream("foo").members.add("emea_2");
         world.stream("foo").messages.put("emea_2", 5L);
@@ -195,7 +195,7 @@ class ScaledStreamsTest {
     }
 
     @Test
-    void aReplicaThatNothingRefillsComesBackByScaling() {
+    void missingReplicaIsRestoredByScaling() {
         World world = World.healthy();
         world.stream("foo").members.remove("us_2");
         world.stream("foo").messages.remove("us_2");
@@ -210,7 +210,7 @@ class ScaledStreamsTest {
 
     /** Half of the servers was taken away without being removed, and the new topology does not have them. */
     @Test
-    void serversThatTheTopologyNoLongerHasCanBeGivenUp() {
+    void undeclaredServersCanBeDeclaredLost() {
         int us = Topologies.STRETCH.indexOf("  - name: us\n");
         int emea = Topologies.STRETCH.indexOf("  - name: emea\n");
         ResolvedTopology left =
@@ -224,7 +224,7 @@ class ScaledStreamsTest {
     }
 
     @Test
-    void aNameThatNeitherTheTopologyNorTheClusterKnowsIsRefused() {
+    void nameUnknownToTopologyAndClusterIsRefused() {
         var wrong = new SiteName("uss");
 
         PlanResult result = LostSite.result(
@@ -238,7 +238,7 @@ class ScaledStreamsTest {
 
     /** It needs both of its replicas to accept writes. */
     @Test
-    void aStreamOfTwoReplicasHasAThirdWhileServersRestart() {
+    void twoReplicaStreamHasThirdDuringRestarts() {
         World world = two();
 
         for (Scenario scenario : List.of(LostSite.change(List.of(), List.of(new ServerName("us_1"))), UPGRADE)) {
@@ -254,7 +254,7 @@ class ScaledStreamsTest {
     }
 
     @Test
-    void noServerRestartsWhereNoneCanTakeAThirdReplica() {
+    void restartIsRefusedIfNoServerCanTakeThirdReplica() {
         World world = two();
         world.stream("two").placement = List.of("none:1");
 
@@ -265,7 +265,7 @@ class ScaledStreamsTest {
 
     /** The meta group counts them all the same, and needs all that are left. */
     @Test
-    void noServerRestartsBesideDeadMembersThatNoTopologyHas() {
+    void restartIsRefusedBesideDeadUndeclaredMembers() {
         World world = World.healthy().killed("emea_3", "us_3");
         ResolvedTopology without = Topologies.resolve(Topologies.STRETCH
                 .lines()

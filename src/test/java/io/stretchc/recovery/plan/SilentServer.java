@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A cluster with one silent server: its streams may fall back, and come home when it is back. */
+/** Fixtures for a cluster with one unreachable server, whose streams can fall back and move home again. */
 public final class SilentServer {
     /** "Two of three available, the third from the region": its own site first, then the other one. */
     public static final ResolvedTopology TOPOLOGY = Topologies.resolve(text("[us, emea]"));

@@ -118,7 +118,7 @@ final class SmallClusters {
     }
 
     /** What those that are not dead show. */
-    static ClusterSnapshot look(
+    static ClusterSnapshot observe(
             ResolvedTopology topology, List<Stream> streams, SortedSet<String> dead, ServerVersion version) {
         Map<String, ServerModel> models = new TreeMap<>();
         topology.backbone().voters().forEach(v -> models.put(v.name().text(), v));

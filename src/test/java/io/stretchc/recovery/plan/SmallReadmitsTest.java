@@ -37,7 +37,7 @@ class SmallReadmitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void removedServersComeBackOrAreRightlyRefused(String text) {
+    void everySmallClusterReadmitsServersOrRefusesCorrectly(String text) {
         ServerVersion version = ServerVersion.parse(text).orElseThrow();
         for (int a = 1; a <= 3; a++) {
             for (int b = 0; b <= 3; b++) {
@@ -58,7 +58,7 @@ class SmallReadmitsTest {
 
     private void every(ServerVersion version, int... sizes) {
         ResolvedTopology topology = SmallClusters.topology(sizes);
-        ClusterSnapshot whole = SmallClusters.look(topology, SmallClusters.streams(sizes), new TreeSet<>(), version);
+        ClusterSnapshot whole = SmallClusters.observe(topology, SmallClusters.streams(sizes), new TreeSet<>(), version);
         List<ServerName> names =
                 topology.backbone().voters().stream().map(v -> v.name()).toList();
         for (int mask = 1; mask < 1 << names.size(); mask++) {

@@ -31,7 +31,7 @@ class SmallRecoveriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void aPlanThatHoldsOrTheRightRefusal(String text) {
+    void everySmallClusterGetsSafeRecoveryOrCorrectRefusal(String text) {
         ServerVersion version = ServerVersion.parse(text).orElseThrow();
         var outcomes = new TreeMap<String, Integer>();
         for (int a = 1; a <= 3; a++) {
@@ -63,7 +63,7 @@ class SmallRecoveriesTest {
                     dead.add(others.get(i));
                 }
             }
-            ClusterSnapshot snapshot = SmallClusters.look(topology, streams, dead, version);
+            ClusterSnapshot snapshot = SmallClusters.observe(topology, streams, dead, version);
             for (Scenario scenario : List.of(new Scenario.Recover(A), new Scenario.Bridge(A))) {
                 PlanResult result = Planner.plan(
                         new PlanInput(topology, new Plan.Source("t.yaml", "t"), snapshot, "s", null), scenario);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class UnknownSettingsTest {
     @Test
-    void aServerThatIsNotUpgradedYetGetsNoSettingThatItDoesNotKnow() {
+    void settingUnknownToNotYetUpgradedServerIsRefused() {
         ResolvedTopology topology = Topologies.resolve("""
                 format: 1
                 cluster: { name: C, server_version: 2.15.4 }

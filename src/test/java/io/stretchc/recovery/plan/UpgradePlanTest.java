@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class UpgradePlanTest {
     @Test
-    void anOlderReleaseIsRefused() {
+    void downgradeIsRefused() {
         assertThat(refusals(SilentServer.world("2.15.3"), "2.14.10"))
                 .singleElement()
                 .satisfies(r -> {
@@ -27,14 +27,14 @@ class UpgradePlanTest {
     }
 
     @Test
-    void aReleaseThatDoesNotExistIsRefused() {
+    void upgradeToNonexistentVersionIsRefused() {
         assertThat(refusals(SilentServer.world("2.12.15"), "2.13.1"))
                 .extracting(Refusal::sentence)
                 .containsExactly("There is no nats-server 2.13.1.");
     }
 
     @Test
-    void anUnknownTargetVersionIsAWarningOfThePlan() {
+    void unknownTargetVersionCausesWarning() {
         assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.3"), "2.99.0"))
                         .warnings())
                 .anySatisfy(w -> assertThat(w).contains("installs nats-server 2.99.0, which is unknown"));
@@ -44,34 +44,34 @@ class UpgradePlanTest {
     }
 
     @Test
-    void stricterSubscribePermissionsAreAWarning() {
+    void stricterSubscribePermissionsCauseWarning() {
         assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.3"), "2.15.4"))
                         .warnings())
                 .anySatisfy(w -> assertThat(w).contains("refuses a wildcard subscription"));
     }
 
     @Test
-    void anUnknownRunningVersionIsAWarningOfThePlan() {
+    void unknownRunningVersionCausesWarning() {
         assertThat(LostSite.planned(upgrade(SilentServer.world("2.14.99"), "2.15.3"))
                         .warnings())
                 .anySatisfy(w -> assertThat(w).contains("Servers run nats-server 2.14.99, which is unknown"));
     }
 
     @Test
-    void aSilentServerIsStartedFirst() {
+    void upgradeIsRefusedWhileServerIsUnreachable() {
         assertThat(refusals(SilentServer.world("2.12.15", "us_2"), "2.14.10"))
                 .extracting(Refusal::reason)
                 .containsExactly(Reason.SURVIVORS_MISSING, Reason.UNFINISHED);
     }
 
     @Test
-    void thereIsNothingToDoWhereAllRunTheRelease() {
+    void upgradeHasNothingToDoIfAllRunTargetVersion() {
         assertThat(upgrade(SilentServer.world("2.12.15"), "2.12.15")).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     /** From 2.15 on, such a stream takes no further consumer unless a limit allows it. */
     @Test
-    void aStreamWithAThousandConsumersIsWarnedOf() {
+    void streamAtConsumerLimitCausesWarning() {
         var cluster = io.stretchc.cluster.status.World.healthy();
         IntStream.range(0, 1000).forEach(i -> cluster.stream("foo").unseen.add("c" + i));
         var input = new PlanInput(
@@ -91,7 +91,7 @@ class UpgradePlanTest {
 
     /** The flag spares the older servers, so no release comes between. */
     @Test
-    void aDirectUpgradeNeedsAFlagOnEachServer() {
+    void directUpgradeSetsFeatureFlagOnEachServer() {
         World start = SilentServer.world("2.12.15");
 
         Plan direct = LostSite.planned(SilentServer.result(start, new Scenario.Upgrade(version("2.15.3"), true)));
@@ -106,7 +106,7 @@ class UpgradePlanTest {
 
     /** The releases that run side by side are those of the two halves of an upgrade that somebody began by hand. */
     @Test
-    void anUpgradeThatWasBegunByHandIsFinished() {
+    void manuallyBegunUpgradeIsFinished() {
         World half = upgraded(SilentServer.world("2.12.15"), "2.12.15", "2.14.10");
 
         List<String> upgraded = LostSite.planned(upgrade(half, "2.14.10")).steps().stream()
@@ -120,7 +120,7 @@ class UpgradePlanTest {
 
     /** An arbiter joined for the evacuation, and these releases recover from the loss of a site in different ways. */
     @Test
-    void anEvacuatedSiteMayComeBackOnAnotherRelease() {
+    void evacuatedSiteMayRejoinOnAnotherVersion() {
         PlannedScenario evacuated = PlannedScenario.of("evacuate", "2.10.27");
         World mixed = upgraded(AfterRecovery.after(evacuated.start(), evacuated.plan()), "2.10.27", "2.12.15");
         var failback = LostSite.change(names("us_1", "us_2", "us_3"), List.of());

@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.platform.json.WireNames;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
@@ -18,31 +19,31 @@ class WeakenedConditionsTest {
 
     /** The condition, and the others of the step. */
     private static final Set<String> IMPLIED = Set.of(
-            "AwaitMembers: MetaLed of [MetaLed, MetaCurrent]",
-            "AwaitStream: StreamOff of [StreamWhole, StreamOff]",
-            "RecreateStream: StreamTagged of [StreamTagged, StreamWhole]",
-            "RestartServer: MetaCurrent of [Restarted, MetaCurrent, MajorityWithout]",
-            "RestartServer: MajorityWithout of [Restarted, MetaCurrent, MajorityWithout]",
-            "RestoreStream: StreamTagged of [StreamTagged, StreamWhole]",
+            "await_members: meta_led of [meta_led, meta_current]",
+            "await_stream: stream_off of [stream_whole, stream_off]",
+            "recreate_stream: stream_tagged of [stream_tagged, stream_whole]",
+            "restart_server: meta_current of [restarted, meta_current, majority_without]",
+            "restart_server: majority_without of [restarted, meta_current, majority_without]",
+            "restore_stream: stream_tagged of [stream_tagged, stream_whole]",
             // its stream was whole before, and no condition says which server leads it
-            "ResumeCopying: StreamWhole of [StreamWhole, StreamOff]",
-            "ResumeCopying: StreamOff of [StreamWhole, StreamOff]",
-            "StartServer: Answering of [Answering, MetaCurrent]",
-            "StartServer: MetaCurrent of [Answering, MetaCurrent]",
-            "UpgradeServer: MetaCurrent of [RunsRelease, MetaCurrent, MajorityWithout]",
-            "ConfigureServer: MetaCurrent of [ServerTagged, Restarted, MetaCurrent, MajorityWithout]",
-            "ConfigureServer: MajorityWithout of [ServerTagged, Restarted, MetaCurrent, MajorityWithout]",
+            "resume_copying: stream_whole of [stream_whole, stream_off]",
+            "resume_copying: stream_off of [stream_whole, stream_off]",
+            "start_server: answering of [answering, meta_current]",
+            "start_server: meta_current of [answering, meta_current]",
+            "upgrade_server: meta_current of [runs_release, meta_current, majority_without]",
+            "configure_server: meta_current of [server_tagged, restarted, meta_current, majority_without]",
+            "configure_server: majority_without of [server_tagged, restarted, meta_current, majority_without]",
             // a server that has read its configuration since has its new tags, and other tags show that it has
-            "ConfigureServer: Reconfigured of [ServerTagged, Reconfigured]",
-            "ConfigureServer: ServerTagged of [ServerTagged, Reconfigured]",
-            "ConfigureServer: ServerTagged of [ServerTagged, Restarted, MetaCurrent, MajorityWithout]",
-            "UpgradeServer: MajorityWithout of [RunsRelease, MetaCurrent, MajorityWithout]",
+            "configure_server: reconfigured of [server_tagged, reconfigured]",
+            "configure_server: server_tagged of [server_tagged, reconfigured]",
+            "configure_server: server_tagged of [server_tagged, restarted, meta_current, majority_without]",
+            "upgrade_server: majority_without of [runs_release, meta_current, majority_without]",
             // of a census that calls no site lost
-            "TakeCensus: Answering of [Answering, Silent]",
-            "TakeCensus: Silent of [Answering, Silent]");
+            "take_census: answering of [answering, silent]",
+            "take_census: silent of [answering, silent]");
 
     @Test
-    void everyConditionAfterAStepIsNeeded() {
+    void everyPostconditionIsNeeded() {
         var implied = new TreeSet<String>();
         for (PlannedScenario scenario : scenarios()) {
             for (Step step : scenario.plan().steps()) {
@@ -62,7 +63,7 @@ class WeakenedConditionsTest {
     }
 
     @Test
-    void aStepWithoutConditionsAfterItIsAWordOrALook() {
+    void stepWithoutPostconditionsIsConfirmationOrCheck() {
         for (PlannedScenario scenario : scenarios()) {
             for (Step step : scenario.plan().steps()) {
                 assertThat(holds(scenario, step, List.of()))
@@ -86,6 +87,6 @@ class WeakenedConditionsTest {
     }
 
     private static String name(Object record) {
-        return record.getClass().getSimpleName();
+        return WireNames.kindOf(record.getClass());
     }
 }

@@ -6,7 +6,7 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.ReloadInstructions;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
@@ -83,12 +83,10 @@ final class CliCommands {
      */
     String reloadInstruction(ServerName server) {
         if (!ServerFact.RELOAD_BY_REQUEST.isTrueFor(version)) {
-            return "`nats-server --signal reload` on that host. If its log has an error, put the former file back";
+            return ReloadInstructions.bySignal();
         }
-        String request = inSystemAccount("request --raw '$SYS.REQ.SERVER." + ConfigureServer.ID + ".RELOAD'", "");
-        return "`" + request + "`, where " + ConfigureServer.ID + " stands in the first line of `"
-                + inSystemAccount("server info", server.text())
-                + "`. If it answers with an error, put the former file back";
+        String request = inSystemAccount("request --raw '" + ReloadInstructions.REQUEST_SUBJECT + "'", "");
+        return ReloadInstructions.byRequest(request, inSystemAccount("server info", server.text()));
     }
 
     /** Says which secret files a server needs beside its compiled configuration; empty if it needs none. */

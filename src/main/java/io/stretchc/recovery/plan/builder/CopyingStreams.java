@@ -84,7 +84,7 @@ final class CopyingStreams {
             sentences.add(Messages.text(
                     "On nats-server %s, %s [takes|take] all restored messages once more.", version, copyingAgain));
         }
-        return loss.because(String.join(" ", sentences));
+        return loss.withReason(String.join(" ", sentences));
     }
 
     /** A mirror has the sequences of its origin, so they can be compared. A sourcing stream has its own. */

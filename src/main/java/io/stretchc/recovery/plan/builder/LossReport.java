@@ -61,7 +61,7 @@ public final class LossReport {
     }
 
     private static LossEntry forMissingStream(StreamSpec spec, String consequence) {
-        return LossEntry.gone(
+        return LossEntry.withoutSurvivor(
                 StreamId.of(spec),
                 spec.replicas(),
                 "The stream is declared, but no server that answers has a copy: " + consequence);

@@ -9,7 +9,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Action.Evidence;
 import io.stretchc.recovery.steps.Backup;
-import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.ReplicationTimeout;
 import java.time.Duration;
 
 /** The timeouts of steps. Each is at least twice what real servers needed. */
@@ -58,7 +58,8 @@ final class StepTimeouts {
     }
 
     static Duration forRestore(Backup backup) {
-        return BASE_RESTORE_TIMEOUT.plusSeconds(Math.max(0, backup.bytes()) / AwaitStream.SLOWEST_BYTES_PER_SECOND);
+        return BASE_RESTORE_TIMEOUT.plusSeconds(
+                Math.max(0, backup.bytes()) / ReplicationTimeout.SLOWEST_BYTES_PER_SECOND);
     }
 
     private static boolean needsHostOrOperator(Action action) {

@@ -20,6 +20,7 @@ import io.stretchc.recovery.steps.Listing;
 import io.stretchc.recovery.steps.MetaCondition.KnownDead;
 import io.stretchc.recovery.steps.MetaCondition.MetaLed;
 import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamAction.CreateStream;
@@ -233,7 +234,7 @@ public final class StreamSteps {
         String expectation =
                 describeReplicas(replicas, deadPeersLeft) + ", last sequence " + stream.lastSequence() + " or later";
         return draft("await", new AwaitStream(stream.id(), replicas, deadPeersLeft))
-                .timeout(AwaitStream.limit(stream.bytes()))
+                .timeout(ReplicationTimeout.forStreamSize(stream.bytes()))
                 .manually(expectation, commands.forStream(stream.id(), "info"));
     }
 

@@ -302,7 +302,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                     exists, it cannot be restored.""", spec.name(), spec.account());
         } else {
             steps.streams().restore(id, spec.replicas(), tags, backup).addWithReason(reason);
-            findings.addLoss(LossEntry.gone(id, spec.replicas(), "").from(backup));
+            findings.addLoss(LossEntry.withoutSurvivor(id, spec.replicas(), "").restoredFrom(backup));
         }
     }
 

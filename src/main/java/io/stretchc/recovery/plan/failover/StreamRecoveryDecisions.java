@@ -274,7 +274,7 @@ final class StreamRecoveryDecisions {
             }
             // Its placement is unknown, so the removals may revive it.
             var stream = new LostStream(
-                    LossEntry.gone(id, backup.replicas(), ""),
+                    LossEntry.withoutSurvivor(id, backup.replicas(), ""),
                     backup.replicas(),
                     null,
                     /* isDeclared= */ false,
@@ -297,7 +297,7 @@ final class StreamRecoveryDecisions {
                 || !context.unreachableOutsideSite().isEmpty()) {
             return false;
         }
-        findings.addLoss(stream.loss().from(backup));
+        findings.addLoss(stream.loss().restoredFrom(backup));
         recreations.add(
                 new Recreation(stream.loss().id(), stream.replicas(), tags.get(), backup, stream.revivedByRemovals()));
         return true;
@@ -309,7 +309,7 @@ final class StreamRecoveryDecisions {
         }
         LossEntry loss = stream.loss();
         if (order == RecoveryOrder.STAND_INS) {
-            findings.addLoss(loss.because(
+            findings.addLoss(loss.withReason(
                     loss.why() + " With the stand-ins it comes back EMPTY and accepts writes, without any warning."));
             return;
         }
@@ -343,7 +343,7 @@ final class StreamRecoveryDecisions {
         LossEntry loss = stream.loss();
         String consequence = "Until then it does not answer.";
         if (stream.revivedByRemovals()) {
-            loss = loss.because(loss.why()
+            loss = loss.withReason(loss.why()
                     + " When the lost servers are removed, it comes back EMPTY on other servers and accepts writes,"
                     + " without any warning.");
             consequence = "Once the lost servers are removed, it comes back EMPTY and accepts writes. Stop its writers"

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Survivors that have no room for what a recovery moves to them. */
-class NoRoomTest {
+class MoveCapacityTest {
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
 
     /** {@code em2} has a majority and stays; {@code foo} moves to its servers, where both reserve 60 MB of this limit. */
@@ -24,7 +24,7 @@ class NoRoomTest {
     }
 
     @Test
-    void theRefusalSaysWhereHowMuchAndWhatToDo() {
+    void storageRefusalNamesServersBytesAndRemedy() {
         List<Refusal> refused = LostSite.refused(recover("100MB"));
 
         assertThat(refused).hasSize(2).first().satisfies(r -> {
@@ -39,7 +39,7 @@ class NoRoomTest {
     }
 
     @Test
-    void withWhatTheRefusalAsksForThereIsAPlan() {
+    void recoveryIsPlannedWithStorageThatRefusalAskedFor() {
         assertThat(recover("125829170")).isInstanceOf(PlanResult.Planned.class);
         assertThat(recover("125829169")).isInstanceOf(PlanResult.Refused.class);
     }

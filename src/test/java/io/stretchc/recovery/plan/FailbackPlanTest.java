@@ -22,14 +22,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a site comes back, per version class, and what is refused. The facts are those of {@link AfterRecovery}. */
-class TransitionTest {
+class FailbackPlanTest {
     private static final SiteName US = new SiteName("us");
     private static final Scenario RESTORE = new Scenario.Restore(US);
     private static final Scenario RETURN = new Scenario.Return(US);
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
-    void replacementsJoinStreamsMoveThenLeadersThenTheMetaLeader(String version) {
+    void restoreJoinsReplacementsThenMovesStreamsAndLeaders(String version) {
         assertThat(LostSite.ids(AfterRecovery.restore(version)))
                 .containsExactly(
                         "census",
@@ -46,7 +46,7 @@ class TransitionTest {
 
     /** They start one after the other, and the first ones already lead streams with servers that stayed. */
     @Test
-    void serversOfTwoSitesComeBackWithTheirData() {
+    void serversOfTwoSitesReturnWithTheirData() {
         var lost = io.stretchc.cluster.status.World.healthy();
         lost.stream("foo").members.clear();
         lost.stream("foo").members.addAll(List.of("emea_1", "us_1", "us_3"));
@@ -65,7 +65,7 @@ class TransitionTest {
     }
 
     @Test
-    void theRestOfThemComesBackWhenOneIsThereAlready() {
+    void returnStartsRemainingServersIfOneAlreadyRuns() {
         var lost = io.stretchc.cluster.status.World.healthy().killed("us_1");
         var away = new Scenario.Return(new SiteName("us_1,us_3"));
         var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, lost.look(), "sha256:s", null).about(away.site());
@@ -79,7 +79,7 @@ class TransitionTest {
     }
 
     @Test
-    void aSiteThatWasNeverGivenUpNeedsNoRestoring() {
+    void siteThatWasNeverLostNeedsNoRestore() {
         var world = io.stretchc.cluster.status.World.healthy();
         var withoutReplacements = new Scenario.Restore(new SiteName("emea"));
 
@@ -98,7 +98,7 @@ class TransitionTest {
 
     /** Nobody who answers knows its replicas, and to wait for none would be to wait for ever. */
     @Test
-    void aStreamThatIsOnlyListedIsNotWaitedFor() {
+    void returnDoesNotWaitForStreamWithoutConfiguration() {
         ClusterSnapshot seen = Projection.of(AfterRecovery.bridged("2.10.27"), "STRETCH");
         Plan plan = LostSite.planned(
                 Planner.plan(new PlanInput(LostSite.RICH, LostSite.SOURCE, seen, "sha256:s", null), RETURN));
@@ -113,7 +113,7 @@ class TransitionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
-    void standInsLeaveOneAtATimeEachAfterItsStreamsAreWholeElsewhere(String version) {
+    void standInsLeaveOneAtATimeAfterTheirStreamsAreReplicated(String version) {
         assertThat(LostSite.ids(AfterRecovery.restore(version)))
                 .containsExactly(
                         "census",
@@ -140,7 +140,7 @@ class TransitionTest {
     }
 
     @Test
-    void aReplacementStartsEmptyAndIsSeenCurrentByTheLeader() {
+    void replacementStartsEmptyAndMustBecomeCurrent() {
         Step start = step(AfterRecovery.restore("2.10.27"), "start-us_1.1");
 
         assertThat(start.action()).isEqualTo(new StartServer(new ServerName("us_1.1"), Role.REPLACEMENT, US, true));
@@ -148,7 +148,7 @@ class TransitionTest {
     }
 
     @Test
-    void aStreamThatTheTopologyDoesNotDeclareStaysAndIsNamed() {
+    void restoreLeavesUndeclaredStreamAndWarns() {
         Plan plan = AfterRecovery.restore("2.10.27");
 
         assertThat(plan.warnings()).anyMatch(w -> w.contains("`em2`") && w.contains("stays as it is"));
@@ -157,7 +157,7 @@ class TransitionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void whatWasRestoredNeedsNothingMore(String version) {
+    void finishedRestoreLeavesNothingToDo(String version) {
         World done = AfterRecovery.after(AfterRecovery.recovered(version), AfterRecovery.restore(version));
 
         assertThat(AfterRecovery.result(done, RESTORE)).isInstanceOf(PlanResult.NothingToDo.class);
@@ -165,14 +165,14 @@ class TransitionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
-    void aRestoreIsPlannedOnFromWhereverItWasInterrupted(String version) {
+    void interruptedRestoreIsReplannedFromAnyStep(String version) {
         interrupted(AfterRecovery.recovered(version), AfterRecovery.restore(version), RESTORE);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0"})
-    void originalsStartWithTheirStoresThenArbitersLeave(String version) {
-        Plan plan = AfterRecovery.back(version);
+    void returnStartsOriginalsWithStoresThenRemovesArbiters(String version) {
+        Plan plan = AfterRecovery.returnPlan(version);
 
         assertThat(LostSite.ids(plan))
                 .startsWith("census", "start-us_1", "start-us_2", "start-us_3", "await-members")
@@ -189,8 +189,8 @@ class TransitionTest {
     }
 
     @Test
-    void aLoweredQuorumRunsOutBeforeAServerOfTheSiteStarts() {
-        Plan plan = AfterRecovery.back("2.15.1");
+    void rescueExpiresBeforeReturningServerStarts() {
+        Plan plan = AfterRecovery.returnPlan("2.15.1");
 
         assertThat(LostSite.ids(plan)).startsWith("census", "await-natural-quorum", "start-us_1");
         assertThat(step(plan, "await-natural-quorum").within()).hasMinutes(6);
@@ -198,7 +198,7 @@ class TransitionTest {
     }
 
     @Test
-    void whenAllAreBackDuringARescueItsEndIsAwaitedBeforeTheVerification() {
+    void rescueExpiryIsAwaitedBeforeVerificationIfSiteAlreadyRuns() {
         World world = AfterRecovery.bridged("2.15.1");
         for (ServerName name : names("us_1", "us_2", "us_3")) {
             world = AfterRecovery.after(world, new StartServer(name, Role.SERVER, US, false));
@@ -211,8 +211,8 @@ class TransitionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
-    void aReturnIsPlannedOnFromWhereverItWasInterrupted(String version) {
-        interrupted(AfterRecovery.bridged(version), AfterRecovery.back(version), RETURN);
+    void interruptedReturnIsReplannedFromAnyStep(String version) {
+        interrupted(AfterRecovery.bridged(version), AfterRecovery.returnPlan(version), RETURN);
     }
 
     /** After each step of a plan, another one leads to the same end. */
@@ -230,13 +230,13 @@ class TransitionTest {
     }
 
     @Test
-    void beforeTheSiteIsGivenUpThereIsNothingToRestore() {
+    void restoreIsRefusedBeforeFailover() {
         assertThat(reasons(LostSite.world("2.10.27"), RESTORE)).containsExactly(Reason.NO_LEADER);
         assertThat(reasons(AfterRecovery.bridged("2.10.27"), RESTORE)).containsExactly(Reason.UNFINISHED);
     }
 
     @Test
-    void aFormerNameThatAnswersIsRefused() {
+    void restoreIsRefusedIfFormerNameIsReachable() {
         World back = AfterRecovery.after(
                 AfterRecovery.bridged("2.10.27"), new StartServer(new ServerName("us_1"), Role.SERVER, US, false));
 
@@ -244,13 +244,13 @@ class TransitionTest {
     }
 
     @Test
-    void aSiteThatWasGivenUpDoesNotReturnUnderItsNames() {
+    void returnIsRefusedAfterSiteWasDeclaredLost() {
         assertThat(reasons(AfterRecovery.recovered("2.10.27"), RETURN)).containsExactly(Reason.NOT_BACK);
         assertThat(reasons(AfterRecovery.recovered("2.12.15"), RETURN)).containsExactly(Reason.TECHNIQUE);
     }
 
     @Test
-    void whoIsMissingElsewhereComesFirst() {
+    void failbackIsRefusedWhileMemberElsewhereIsMissing() {
         World world = AfterRecovery.after(
                 AfterRecovery.recovered("2.10.27"), new StopServer(new ServerName("emea_3"), Role.SERVER));
 
@@ -258,7 +258,7 @@ class TransitionTest {
     }
 
     @Test
-    void anUnknownSiteIsRefused() {
+    void failbackOfUnknownSiteIsRefused() {
         assertThat(reasons(AfterRecovery.recovered("2.10.27"), new Scenario.Restore(new SiteName("mars"))))
                 .containsExactly(Reason.UNKNOWN_SITE);
     }
