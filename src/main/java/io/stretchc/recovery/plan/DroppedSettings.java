@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 
 /**
- * The settings of a stream that the previous topology declared and the new one omits. A plan returns them to their defaults,
- * whereas it leaves alone what neither topology declares.
+ * The settings of a stream that the previous topology declared and the new one omits. A plan returns them to their
+ * defaults, whereas it leaves alone what neither topology declares.
  */
 public record DroppedSettings(
         StreamId stream, @JsonProperty("settings") List<String> settings) {

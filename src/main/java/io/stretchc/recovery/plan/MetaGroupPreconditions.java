@@ -179,7 +179,9 @@ final class MetaGroupPreconditions {
                     %s""", missing, remedy));
     }
 
-    /** An upgrade or a shared meta group tolerates dead undeclared members, if a quorum is left while one more is down. */
+    /**
+     * An upgrade or a shared meta group tolerates dead undeclared members, if a quorum is left while one more is down.
+     */
     private SortedSet<ServerName> requiredMembers() {
         boolean hasSpareVote = context.reachableMembers().size()
                 > Quorum.of(context.metaMembers().size());

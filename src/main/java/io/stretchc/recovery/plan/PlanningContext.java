@@ -66,10 +66,9 @@ public final class PlanningContext {
 
     private final boolean sharesMetaGroup;
 
-    // REMOVE: make these three private; callers use snapshot(), topology() and census()
-    public final ClusterSnapshot snapshot;
-    public final Topology topology;
-    public final Census census;
+    private final ClusterSnapshot snapshot;
+    private final Topology topology;
+    private final Census census;
 
     /** Computed on first use. */
     private @Nullable List<StreamAssessment> streams;
@@ -224,16 +223,17 @@ public final class PlanningContext {
     }
 
     /**
-     * Returns the failure scope of a server: its site, or the set of servers that the plan is about if it is one of them.
-     * The result is empty for an undeclared server.
+     * Returns the failure scope of a server: its site, or the set of servers that the plan is about if it is one of
+     * them. The result is empty for an undeclared server.
      */
     public String siteOf(ServerName server) {
         return model(server).map(model -> String.valueOf(model.site())).orElse("");
     }
 
     /**
-     * Returns the site under which the topology lists a server, even if the plan is about a set of servers that contains
-     * it. Leader preferences and the spread of replicas refer to this site. The result is empty for an undeclared server.
+     * Returns the site under which the topology lists a server, even if the plan is about a set of servers that
+     * contains it. Leader preferences and the spread of replicas refer to this site. The result is empty for an
+     * undeclared server.
      */
     public String homeSiteOf(ServerName server) {
         return model(server).map(model -> String.valueOf(model.home())).orElse("");
@@ -314,7 +314,9 @@ public final class PlanningContext {
         return snapshot.evacuated(cluster()).containsAll(survivors) ? survivors : List.of();
     }
 
-    /** Returns {@link #hostTags} as they will be when the {@link #evacuatedSurvivors} have their declared tags again. */
+    /**
+     * Returns {@link #hostTags} as they will be when the {@link #evacuatedSurvivors} have their declared tags again.
+     */
     public SortedMap<ServerName, List<String>> hostTagsIncludingEvacuated() {
         SortedMap<ServerName, List<String>> hosts = hostTags();
         evacuatedSurvivors().forEach(server -> model(server).ifPresent(model -> hosts.put(server, model.tags())));
@@ -441,7 +443,9 @@ public final class PlanningContext {
         return filterReachable(metaMembers);
     }
 
-    /** Returns the reachable members whose votes always count. From 2.12 on, that excludes those that came back empty. */
+    /**
+     * Returns the reachable members whose votes always count. From 2.12 on, that excludes those that came back empty.
+     */
     public List<ServerName> votingMembers() {
         return reachableMembers().stream()
                 .filter(server ->
@@ -521,60 +525,5 @@ public final class PlanningContext {
         return declaredStreams.all().stream()
                 .filter(spec -> StreamId.of(spec).in(snapshot).isEmpty())
                 .toList();
-    }
-
-    // REMOVE: use metaLeader()
-    public @Nullable ServerName leader() {
-        return metaLeader();
-    }
-
-    // REMOVE: use unreachableMembersOutsideSite()
-    public List<ServerName> silentMembers() {
-        return unreachableMembersOutsideSite();
-    }
-
-    // REMOVE: use isRunning()
-    public boolean runs(ServerName server) {
-        return isRunning(server);
-    }
-
-    // REMOVE: use hasQuorum()
-    public boolean quorate() {
-        return hasQuorum();
-    }
-
-    // REMOVE: use declaredVoters()
-    public List<ServerName> declared() {
-        return declaredVoters();
-    }
-
-    // REMOVE: use declaredVoters()
-    public List<ServerName> declared(Site inSite) {
-        return declaredVoters(inSite);
-    }
-
-    // REMOVE: use reachableReplacements()
-    public List<ServerName> replacements(ServerName server) {
-        return reachableReplacements(server);
-    }
-
-    // REMOVE: use runningStandIns()
-    public SortedSet<ServerName> standIns() {
-        return runningStandIns();
-    }
-
-    // REMOVE: use isRescueActive()
-    public boolean rescued() {
-        return isRescueActive();
-    }
-
-    // REMOVE: use runningArbiters()
-    public List<ServerName> runningGuests() {
-        return runningArbiters();
-    }
-
-    // REMOVE: use runningVersions()
-    public List<ServerVersion> releases() {
-        return runningVersions();
     }
 }

@@ -68,7 +68,9 @@ public record Refusal(Reason reason, String sentence, String wayOut, List<Server
         UNFINISHED,
         /** A server that must rejoin is not in the required state. */
         NOT_BACK,
-        /** It is unknown which servers are members, which process has a name, or when a server read its configuration. */
+        /**
+         * It is unknown which servers are members, which process has a name, or when a server read its configuration.
+         */
         MEMBERS_UNCLEAR,
         /** A running server is not declared in the topology. */
         STRANGER,

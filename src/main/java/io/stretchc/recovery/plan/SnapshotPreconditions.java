@@ -131,7 +131,9 @@ final class SnapshotPreconditions {
                     they do not belong to the cluster, stop them.""", undeclared));
     }
 
-    /** A topology that declares none of the running servers is more likely a mistake than a wish to replace them all. */
+    /**
+     * A topology that declares none of the running servers is more likely a mistake than a wish to replace them all.
+     */
     List<Refusal> checkSomeServerStays() {
         List<ServerName> running = List.copyOf(context.reachableServers().keySet());
         if (running.isEmpty()

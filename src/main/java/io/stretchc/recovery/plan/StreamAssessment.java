@@ -170,14 +170,19 @@ public record StreamAssessment(
         return !context.isReachable(server) || Tag.matches(context.tagsOf(server), tags());
     }
 
-    /** Returns whether a durable consumer lacks replicas, or has no leader although enough of its peers are reachable. */
+    /**
+     * Returns whether a durable consumer lacks replicas, or has no leader although enough of its peers are reachable.
+     */
     public boolean hasStuckConsumer(PlanningContext context) {
         Predicate<Member> isReachable = peer -> peer.name() != null && context.isReachable(peer.name());
         return state.consumers().stream()
                 .anyMatch(consumer -> consumer.leaderless(isReachable) || consumer.lacks(replicas));
     }
 
-    /** Returns the replica of a former peer if the stream has no leader and that replica has messages that all peers lack. */
+    /**
+     * Returns the replica of a former peer if the stream has no leader and that replica has messages that all peers
+     * lack.
+     */
     public Optional<Copy> orphanedReplica() {
         if (leader() != null) {
             return Optional.empty();
@@ -201,15 +206,5 @@ public record StreamAssessment(
     @Override
     public int hashCode() {
         return id.hashCode();
-    }
-
-    // REMOVE: use state()
-    public StreamState stream() {
-        return state;
-    }
-
-    // REMOVE: use hasLostQuorum()
-    public boolean minority() {
-        return hasLostQuorum();
     }
 }

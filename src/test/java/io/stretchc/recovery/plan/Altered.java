@@ -20,7 +20,7 @@ public final class Altered {
         return plan(plan, plan.losses(), plan.steps().stream().map(change).toList());
     }
 
-    static Plan without(Plan plan, Step step) {
+    public static Plan without(Plan plan, Step step) {
         return plan(
                 plan,
                 plan.losses(),

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** A healthy cluster, and a topology in which servers, tags and streams have changed. */
 public final class ChangedTopology {
     /**
-     * {@code us_9} instead of {@code us_2}, another role for {@code us_3}, and {@code moves} in another place with more replicas, a limit for {@code foo}, and a
-     * new mirror.
+     * {@code us_9} instead of {@code us_2}, another role for {@code us_3}, and {@code moves} in another place with more
+     * replicas, a limit for {@code foo}, and a new mirror.
      */
     static final String TEXT = SilentServer.text("[us, emea]")
             .replaceFirst("  server_version: .*\n", "")
@@ -27,12 +27,12 @@ public final class ChangedTopology {
                       - { name: moves, account: APP, subjects: ["moves.>"], replicas: 3, placement: emea }
                     """);
 
-    static final ResolvedTopology TOPOLOGY = Topologies.resolve(TEXT);
+    public static final ResolvedTopology TOPOLOGY = Topologies.resolve(TEXT);
 
     private ChangedTopology() {}
 
     /** The cluster before the change, on this version. */
-    static World cluster(String version) {
+    public static World cluster(String version) {
         World world = World.healthy();
         SilentServer.TOPOLOGY
                 .backbone()
@@ -48,16 +48,16 @@ public final class ChangedTopology {
         return world.with("single", single).with("moves", moves);
     }
 
-    static PlanResult result(World world, String reload, String restart) {
+    public static PlanResult result(World world, String reload, String restart) {
         return result(world, LostSite.change(names(reload), names(restart)));
     }
 
-    static PlanResult result(World world, Scenario.Converge converge) {
+    public static PlanResult result(World world, Scenario.Converge converge) {
         return Planner.plan(new PlanInput(TOPOLOGY, Topologies.source(TEXT), world.look(), "sha256:s", null), converge);
     }
 
     /** The change of these servers, which reload, and streams alone. */
-    static PlanResult part(World world, @Nullable String servers, @Nullable String streams) {
+    public static PlanResult part(World world, @Nullable String servers, @Nullable String streams) {
         List<ServerName> only = names(Objects.requireNonNullElse(servers, ""));
         List<StreamId> moved = List.of();
         if (streams != null) {
@@ -73,7 +73,7 @@ public final class ChangedTopology {
                 : List.of(names.split(" ")).stream().map(ServerName::new).toList();
     }
 
-    static Plan plan(String version) {
+    public static Plan plan(String version) {
         return LostSite.planned(result(cluster(version), "us_1 us_3 emea_1 emea_2", "emea_3"));
     }
 }

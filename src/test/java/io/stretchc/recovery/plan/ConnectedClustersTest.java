@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Gateways make one meta group of several clusters: all votes count, and no plan touches the servers of another cluster. */
+/**
+ * Gateways make one meta group of several clusters: all votes count, and no plan touches the servers of another
+ * cluster.
+ */
 final class ConnectedClustersTest {
     private static World superCluster() {
         return World.healthy()

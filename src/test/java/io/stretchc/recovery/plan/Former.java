@@ -27,8 +27,8 @@ public final class Former {
     }
 
     /**
-     * A dead server that the topology does not have holds a replica of {@code foo}, a peer without a name is a member, and an
-     * arbiter that bridged something is still up.
+     * A dead server that the topology does not have holds a replica of {@code foo}, a peer without a name is a member,
+     * and an arbiter that bridged something is still up.
      */
     public static World traces(String version) {
         World world = World.healthy();

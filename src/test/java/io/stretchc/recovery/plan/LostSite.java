@@ -37,7 +37,7 @@ public final class LostSite {
     public static final ResolvedTopology RICH = Topologies.resolve(TEXT);
 
     /** Servers of both sites that are lost together. */
-    static final SiteName SCATTERED = new SiteName("emea_1,us_1,us_2");
+    public static final SiteName SCATTERED = new SiteName("emea_1,us_1,us_2");
 
     /** The topology with a stand-in for each of them, and a placement that the others fill. */
     public static final ResolvedTopology WHOLE = Topologies.resolve(
@@ -57,7 +57,7 @@ public final class LostSite {
                     """));
 
     /** The topology in which the servers that are lost together form a site. */
-    static final ResolvedTopology APART = FailureScope.in(WHOLE, SCATTERED);
+    public static final ResolvedTopology APART = FailureScope.in(WHOLE, SCATTERED);
 
     public static final Plan.Source SOURCE = Topologies.source(TEXT);
 
@@ -84,7 +84,7 @@ public final class LostSite {
     }
 
     /** Returns the lost site with a stream {@code em2} that copies from {@code foo}, which must move. */
-    static World copied(String version) {
+    public static World copied(String version) {
         World world = of(version);
         world.stream("em2").more = ",\"sources\":[{\"name\":\"foo\"}]";
         return world;
@@ -138,18 +138,19 @@ public final class LostSite {
     }
 
     /** A backup of {@code usr3}, of which no copy is left. */
-    static final Backup BACKUP = new Backup("monday/APP/usr3", "a".repeat(64), "2026-01-02T03:04:05Z", 1000, 3, 40, 44);
+    public static final Backup BACKUP =
+            new Backup("monday/APP/usr3", "a".repeat(64), "2026-01-02T03:04:05Z", 1000, 3, 40, 44);
 
     /** The recovery with a backup at hand. */
     public static Plan recoverFromBackup(String version) {
         return planned(recover(version, Map.of(new StreamId("APP", "usr3"), BACKUP)));
     }
 
-    static PlanResult recover(String version, Map<StreamId, Backup> kept) {
+    public static PlanResult recover(String version, Map<StreamId, Backup> kept) {
         return recover(of(version).look(), kept);
     }
 
-    static PlanResult recover(ClusterSnapshot seen, Map<StreamId, Backup> kept) {
+    public static PlanResult recover(ClusterSnapshot seen, Map<StreamId, Backup> kept) {
         return Planner.plan(
                 new PlanInput(RICH, SOURCE, seen, "sha256:s", null, new TreeMap<>(kept), List.of()),
                 new Scenario.Recover(new SiteName("us")));

@@ -13,7 +13,6 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.simulate.PlanVerifier;
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Snapshots of a cluster in which several things went wrong at once: copies that are gone, servers that came back empty,
- * members that nobody names, leaders that are missing. Each scenario gets a plan that holds the laws, a refusal with its
- * reason, or nothing to do; never a plan that breaks a law of safety.
+ * Snapshots of a cluster in which several things went wrong at once: copies that are gone, servers that came back
+ * empty, members that nobody names, leaders that are missing. Each scenario gets a plan that holds the laws, a refusal
+ * with its reason, or nothing to do; never a plan that breaks a law of safety.
  */
 public class OddSnapshotsTest {
     private static final List<String> VERSIONS =
@@ -92,7 +91,6 @@ public class OddSnapshotsTest {
         if (Contradiction.in(odd).isPresent()) {
             return; // it is not read
         }
-        World start = World.of(odd, LostSite.RICH);
         for (Scenario scenario : SCENARIOS) {
             var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, odd, "sha256:s", null);
             PlanResult result = Planner.plan(input, scenario);

@@ -51,7 +51,10 @@ class ScaledStreamsTest {
                         new KnownDead(List.of(new ServerName("us_1"), new ServerName("us_2"), new ServerName("us_3"))));
     }
 
-    /** It takes no other placement before the move ends (400/10124), and only another number of replicas gives up the lost member. */
+    /**
+     * It takes no other placement before the move ends (400/10124), and only another number of replicas gives up the
+     * lost member.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.10.27", "2.11.17"})
     void streamMovingOutOfLostSiteKeepsItsDestination(String version) {

@@ -24,7 +24,7 @@ public final class SilentServer {
     private SilentServer() {}
 
     /** The stretched cluster, its placement with these fallbacks. */
-    static String text(String fallbacks) {
+    public static String text(String fallbacks) {
         return Topologies.STRETCH.replace(
                 "placements:\n  - { name: ha1, tags: [\"ha:1\"], preferred_site: emea }\n", """
                     placements:
@@ -50,7 +50,7 @@ public final class SilentServer {
         return result(world, TOPOLOGY, scenario);
     }
 
-    static PlanResult result(World world, ResolvedTopology topology, Scenario scenario) {
+    public static PlanResult result(World world, ResolvedTopology topology, Scenario scenario) {
         return Planner.plan(new PlanInput(topology, SOURCE, AfterRecovery.look(world), "sha256:s", null), scenario);
     }
 
@@ -80,7 +80,7 @@ public final class SilentServer {
         return World.of(blankLed(version).look(), TOPOLOGY);
     }
 
-    static io.stretchc.cluster.status.World blankLed(String version) {
+    public static io.stretchc.cluster.status.World blankLed(String version) {
         var world = io.stretchc.cluster.status.World.healthy();
         TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).version = version);
         world.stream("foo").leader = "us_1";
@@ -89,7 +89,7 @@ public final class SilentServer {
         return world;
     }
 
-    static PlanResult planned(io.stretchc.cluster.status.World world, Scenario scenario) {
+    public static PlanResult planned(io.stretchc.cluster.status.World world, Scenario scenario) {
         return Planner.plan(new PlanInput(TOPOLOGY, SOURCE, world.look(), "sha256:s", null), scenario);
     }
 
@@ -105,7 +105,7 @@ public final class SilentServer {
     private static final long KEPT = 7;
 
     /** Servers start again, with what they had, and catch up. */
-    static World revived(World world, String... names) {
+    public static World revived(World world, String... names) {
         var nodes = new TreeMap<>(world.nodes());
         for (String name : names) {
             nodes.computeIfPresent(

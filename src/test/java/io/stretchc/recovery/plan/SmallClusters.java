@@ -22,7 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /** Every cluster of up to three sites with up to three servers each, and what is seen of it when some are dead. */
-final class SmallClusters {
+public final class SmallClusters {
     private static final int LAST = 5;
 
     private SmallClusters() {}
@@ -32,10 +32,10 @@ final class SmallClusters {
      *
      * @param tags its placement
      */
-    record Stream(String name, int replicas, List<String> tags, List<String> members) {}
+    public record Stream(String name, int replicas, List<String> tags, List<String> members) {}
 
     /** Sites a, b and c with so many servers, arbiters and stand-ins enough in each, a placement for each site. */
-    static ResolvedTopology topology(int... sizes) {
+    public static ResolvedTopology topology(int... sizes) {
         var text = new StringBuilder("""
                 format: 1
                 cluster: { name: STRETCH, domain: hub, server_version: 2.10.27 }
@@ -87,7 +87,7 @@ final class SmallClusters {
     }
 
     /** One and three replicas in each site, three and five over all of them. */
-    static List<Stream> streams(int... sizes) {
+    public static List<Stream> streams(int... sizes) {
         var all = new ArrayList<Stream>();
         var mixed = new ArrayList<String>();
         for (int s = 1; s <= 3; s++) {
@@ -118,7 +118,7 @@ final class SmallClusters {
     }
 
     /** What those that are not dead show. */
-    static ClusterSnapshot observe(
+    public static ClusterSnapshot observe(
             ResolvedTopology topology, List<Stream> streams, SortedSet<String> dead, ServerVersion version) {
         Map<String, ServerModel> models = new TreeMap<>();
         topology.backbone().voters().forEach(v -> models.put(v.name().text(), v));

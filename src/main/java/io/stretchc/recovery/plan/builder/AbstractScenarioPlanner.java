@@ -287,7 +287,10 @@ public abstract class AbstractScenarioPlanner {
         return finish(new Strategy(null, strategy));
     }
 
-    /** Assembles the plan from the steps so far. A planner that calls this directly also calls {@link #addCommonWarnings}. */
+    /**
+     * Assembles the plan from the steps so far. A planner that calls this directly also calls {@link
+     * #addCommonWarnings}.
+     */
     protected final PlanResult finish(Strategy strategy) {
         return new PlanResult.Planned(new PlanAssembler(context, scenario, steps, findings).assemble(strategy));
     }

@@ -78,8 +78,8 @@ final class CliCommands {
     }
 
     /**
-     * Says how to reload a server. The request needs the id of the server's process, which changes at each start, so the
-     * plan has a placeholder for it. The CLI's own reload command does not show why a reload was refused (0.5.1).
+     * Says how to reload a server. The request needs the id of the server's process, which changes at each start, so
+     * the plan has a placeholder for it. The CLI's own reload command does not show why a reload was refused (0.5.1).
      */
     String reloadInstruction(ServerName server) {
         if (!ServerFact.RELOAD_BY_REQUEST.isTrueFor(version)) {

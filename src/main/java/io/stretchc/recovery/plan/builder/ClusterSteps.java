@@ -167,7 +167,9 @@ public final class ClusterSteps {
                                 "request '$JS.API.SERVER.REMOVE'", "{\"peer\":\"\",\"peer_id\":\"" + peerId + "\"}"));
     }
 
-    /** Makes one of the candidates the meta leader. Up to 2.10, a step-down cannot name the successor and is repeated. */
+    /**
+     * Makes one of the candidates the meta leader. Up to 2.10, a step-down cannot name the successor and is repeated.
+     */
     public StepDraft moveMetaLeader(List<ServerName> candidates, String stepId) {
         StepDraft step = sequence.draft(stepId, new MoveMetaLeader(candidates))
                 .requires(new MetaLed())

@@ -89,7 +89,9 @@ final class ConsumerLosses {
         return losses;
     }
 
-    /** Warns of consumers that exist only on unreachable servers. They cannot be named if their account was not listed. */
+    /**
+     * Warns of consumers that exist only on unreachable servers. They cannot be named if their account was not listed.
+     */
     Optional<String> describeUnlistedConsumers() {
         List<String> streams = context.streams(stream -> stream.isDegraded() && !stream.hasNoSurvivor())
                 .filter(stream -> isLossPermanent || streamsWithNewPeers.contains(stream.id()))

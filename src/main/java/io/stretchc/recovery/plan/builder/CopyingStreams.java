@@ -55,8 +55,8 @@ final class CopyingStreams {
 
     /**
      * Extends the loss entry of an origin with the copying streams that may still have messages that it loses. They
-     * continue after the last sequence that they copied (2.14.10). From 2.15 on, a stream remembers which incarnation of
-     * its source a message came from, and copies all messages of a restored source again (2.15.1).
+     * continue after the last sequence that they copied (2.14.10). From 2.15 on, a stream remembers which incarnation
+     * of its source a message came from, and copies all messages of a restored source again (2.15.1).
      */
     LossEntry mentionSurvivingCopies(LossEntry loss, ServerVersion version) {
         List<StreamState> ahead = copyingFrom(loss.id()).stream()

@@ -59,7 +59,9 @@ public final class ServerSteps {
         this.commands = commands;
     }
 
-    /** Starts a server. The caller adds the preconditions, and marks the step as irreversible if it can discard data. */
+    /**
+     * Starts a server. The caller adds the preconditions, and marks the step as irreversible if it can discard data.
+     */
     public StepDraft start(ServerModel model, Store store, Readiness readiness) {
         ServerName server = model.name();
         List<ServerName> self = List.of(server);

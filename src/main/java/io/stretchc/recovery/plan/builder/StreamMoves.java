@@ -160,7 +160,9 @@ public final class StreamMoves {
         return ServerFact.COPYING_SURVIVES_GROWTH.isTrueFor(context.version());
     }
 
-    /** Scales a stream with too few peers down to those that it has and up again, so that the meta leader adds the rest. */
+    /**
+     * Scales a stream with too few peers down to those that it has and up again, so that the meta leader adds the rest.
+     */
     public void addMissingPeers(StreamAssessment stream, String reason) {
         scale(stream, stream.peers().size(), reason);
         scale(stream, stream.replicas(), "It gets its missing replicas.");
@@ -230,9 +232,9 @@ public final class StreamMoves {
      *
      * <ol>
      *   <li>A stream with fewer than three replicas is scaled up, as far as there are spare servers.
-     *   <li>If it keeps a quorum meanwhile, the peers are replaced one by one. Otherwise its leader moves to a server that
-     *       stays and it is scaled to one replica, because removing the peer of a single replica can discard the only
-     *       data (2.15.1 moves such a stream without its messages).
+     *   <li>If it keeps a quorum meanwhile, the peers are replaced one by one. Otherwise its leader moves to a server
+     *       that stays and it is scaled to one replica, because removing the peer of a single replica can discard the
+     *       only data (2.15.1 moves such a stream without its messages).
      *   <li>It gets its former number of replicas back.
      * </ol>
      */

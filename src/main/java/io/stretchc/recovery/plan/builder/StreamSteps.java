@@ -115,8 +115,8 @@ public final class StreamSteps {
     /**
      * Changes the number of replicas. The step does not wait for new replicas.
      *
-     * @param deadPeers the unreachable peers to drop. The step waits until the meta leader marks them as offline, because
-     *     it may otherwise keep them instead of live peers
+     * @param deadPeers the unreachable peers to drop. The step waits until the meta leader marks them as offline,
+     *     because it may otherwise keep them instead of live peers
      */
     StepDraft scale(StreamAssessment stream, int replicas, List<ServerName> deadPeers) {
         int oldReplicas = projected.replicas(stream);

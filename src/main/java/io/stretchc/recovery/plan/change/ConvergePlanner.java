@@ -77,7 +77,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         steps.streams().requireOldValues();
     }
 
-    /** Servers that change get their declared tags. In a partial change, the others keep the tags that they run with. */
+    /**
+     * Servers that change get their declared tags. In a partial change, the others keep the tags that they run with.
+     */
     private static SortedMap<ServerName, List<String>> finalHostTags(
             PlanningContext context, Scenario.Converge change) {
         var hosts = new TreeMap<ServerName, List<String>>();
@@ -127,8 +129,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     /**
-     * This plan installs no other version. It tolerates a difference only if an upgrade has begun or arbiters run for an
-     * evacuated site, because {@code plan upgrade} may then need this plan first.
+     * This plan installs no other version. It tolerates a difference only if an upgrade has begun or arbiters run for
+     * an evacuated site, because {@code plan upgrade} may then need this plan first.
      */
     private void checkDeclaredVersionRuns() {
         ServerVersion declared = context.cluster().version();
@@ -339,7 +341,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     // The final state of streams
 
-    /** Returns whether a stream may change: it is targeted, or a targeted server cannot change unless the stream does. */
+    /**
+     * Returns whether a stream may change: it is targeted, or a targeted server cannot change unless the stream does.
+     */
     private boolean isInScope(StreamAssessment stream) {
         return change.changes(stream.id())
                 || stream.peers().stream().anyMatch(leavingMembers::contains)
@@ -356,7 +360,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         return stream.isDegraded() || !isInScope(stream) ? stream.replicas() : placements.homeReplicas(stream);
     }
 
-    /** Returns the peers of a stream that keeps its placement which leave the cluster or will no longer match its tags. */
+    /**
+     * Returns the peers of a stream that keeps its placement which leave the cluster or will no longer match its tags.
+     */
     private List<ServerName> peersToLeave(StreamAssessment stream) {
         if (!keepsPlacement(stream)) {
             return List.of();

@@ -95,7 +95,9 @@ final class StreamEditPlanner {
                     Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), conflict, ShellWord.of(stream.name()));
     }
 
-    /** If the origin is local, nats-server ignores an update's {@code mirror_direct} and uses its {@code allow_direct}. */
+    /**
+     * If the origin is local, nats-server ignores an update's {@code mirror_direct} and uses its {@code allow_direct}.
+     */
     private Optional<String> findMirrorDirectConflict() {
         StreamSpec.Origin mirror = spec.config().mirror();
         if (mirror == null

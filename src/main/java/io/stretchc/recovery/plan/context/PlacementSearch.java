@@ -129,8 +129,8 @@ public final class PlacementSearch {
     // Where a stream belongs
 
     /**
-     * Returns the tags of a stream's home: the declared tags (an empty list if it may be anywhere), or for an undeclared
-     * stream the tags that an earlier plan recorded in its metadata. There is no value if neither exists.
+     * Returns the tags of a stream's home: the declared tags (an empty list if it may be anywhere), or for an
+     * undeclared stream the tags that an earlier plan recorded in its metadata. There is no value if neither exists.
      */
     public Optional<List<String>> findHomeTags(StreamAssessment stream) {
         return context.declarationOf(stream)
@@ -159,7 +159,9 @@ public final class PlacementSearch {
                 .filter(recorded -> recorded > stream.replicas() && canHold(homeTags(stream), recorded));
     }
 
-    /** Returns the declared placement of a stream, or for an undeclared stream a placement with the tags of its home. */
+    /**
+     * Returns the declared placement of a stream, or for an undeclared stream a placement with the tags of its home.
+     */
     public Optional<Placement> findPlacement(StreamState stream) {
         Optional<StreamSpec> spec = context.declaredStreams().of(stream);
         if (spec.isPresent()) {
@@ -176,7 +178,9 @@ public final class PlacementSearch {
         return context.topology().placement(spec.placement());
     }
 
-    /** Returns those of the servers that are in the site that a stream prefers for its leader; none if it prefers none. */
+    /**
+     * Returns those of the servers that are in the site that a stream prefers for its leader; none if it prefers none.
+     */
     public List<ServerName> inPreferredSite(StreamState stream, Collection<ServerName> servers) {
         return inPreferredSite(findPlacement(stream), servers);
     }

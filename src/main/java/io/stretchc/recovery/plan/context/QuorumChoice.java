@@ -152,7 +152,10 @@ public record QuorumChoice(
                     time.""", reachableVotes, names, groupSize));
         }
 
-        /** A site can be without survivors even if the plan is not about it: the operator may name all its servers as lost. */
+        /**
+         * A site can be without survivors even if the plan is not about it: the operator may name all its servers as
+         * lost.
+         */
         private boolean hasSurvivorIn(@Nullable SiteName site) {
             return context.survivors().stream()
                     .anyMatch(server -> context.siteOf(server).equals(String.valueOf(site)));

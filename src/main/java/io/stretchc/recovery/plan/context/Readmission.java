@@ -12,6 +12,7 @@ import io.stretchc.release.ServerFact;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ public final class Readmission {
     private final PlanningContext context;
     private final List<ServerName> requestedServers;
     private final boolean keepsStores;
-    private final SortedSet<ServerName> removedServers = new TreeSet<>();
+    private final NavigableSet<ServerName> removedServers = new TreeSet<>();
     private final ReturningServers returningServers;
     private final @Nullable ServerName followerToRestart;
 
@@ -124,7 +125,9 @@ public final class Readmission {
                 .toList();
     }
 
-    /** Returns whether members start empty: a running stand-in shows that the cluster failed over without their data. */
+    /**
+     * Returns whether members start empty: a running stand-in shows that the cluster failed over without their data.
+     */
     public boolean membersStartEmpty() {
         return !returningServers.formerNames().isEmpty();
     }

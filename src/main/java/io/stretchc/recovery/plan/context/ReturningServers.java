@@ -36,8 +36,8 @@ public record ReturningServers(
     private static final int NO_GENERATION = -1;
 
     /**
-     * The site rejoins under new names, because the meta group does not admit a removed name. Each server takes its next
-     * unused generation: {@code us_1} becomes {@code us_1.1}, and then {@code us_1.2}.
+     * The site rejoins under new names, because the meta group does not admit a removed name. Each server takes its
+     * next unused generation: {@code us_1} becomes {@code us_1.1}, and then {@code us_1.2}.
      */
     public static ReturningServers underNewNames(PlanningContext context) {
         var replacements = new ArrayList<ServerModel>();
@@ -120,7 +120,9 @@ public record ReturningServers(
         return Lists.concat(names(), formerNames);
     }
 
-    /** Returns whether the site was never declared lost: all its servers are reachable members under their old names. */
+    /**
+     * Returns whether the site was never declared lost: all its servers are reachable members under their old names.
+     */
     public boolean isSiteIntact(PlanningContext context) {
         List<ServerName> voters = context.declaredVotersInSite();
         return context.hasMetaLeader()
@@ -141,8 +143,8 @@ public record ReturningServers(
     }
 
     /**
-     * Returns the former names that are still members but unreachable, provided that other stand-ins run. Those show that
-     * the site was declared lost, so these must be stand-ins that were stopped.
+     * Returns the former names that are still members but unreachable, provided that other stand-ins run. Those show
+     * that the site was declared lost, so these must be stand-ins that were stopped.
      */
     public List<ServerName> stoppedStandIns(PlanningContext context) {
         if (standIns.isEmpty()) {

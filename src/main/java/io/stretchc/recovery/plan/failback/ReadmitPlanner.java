@@ -152,8 +152,9 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
     }
 
     /**
-     * The members must have snapshotted the meta log before one starts empty. It would otherwise replay the creation of a
-     * stream as new, and elect its leader with other empty peers (2.12.15). Up to 2.11, empty peers do that in any case.
+     * The members must have snapshotted the meta log before one starts empty. It would otherwise replay the creation of
+     * a stream as new, and elect its leader with other empty peers (2.12.15). Up to 2.11, empty peers do that in any
+     * case.
      */
     private List<Condition> conditionsForEmptyStart(List<ServerName> members) {
         return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Plans how a site rejoins with its data after a temporary failover. Its servers were never removed, and no stream
- * was moved.
+ * Plans how a site rejoins with its data after a temporary failover. Its servers were never removed, and no stream was
+ * moved.
  *
  * <ol>
  *   <li>Check that the survivors are reachable.
- *   <li>Wait until a rescue has expired. With a lowered quorum, both halves of the complete cluster could elect a leader,
- *       and 2.15.1 keeps it for five minutes even when all members are back. If the entire site already runs, the wait
- *       prevents nothing and comes after step 5.
+ *   <li>Wait until a rescue has expired. With a lowered quorum, both halves of the complete cluster could elect a
+ *       leader, and 2.15.1 keeps it for five minutes even when all members are back. If the entire site already runs,
+ *       the wait prevents nothing and comes after step 5.
  *   <li>Start the servers of the site with their stores.
  *   <li>Wait until they are current members, and until all streams have caught up.
  *   <li>Remove the arbiters, whose votes are no longer needed.

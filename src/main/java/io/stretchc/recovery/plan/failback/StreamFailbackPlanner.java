@@ -170,9 +170,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     }
 
     /**
-     * Scales streams with too few peers to the peers that they have. Call it before any server joins, which would otherwise
-     * get a replica whatever its tags are (2.10.27). Up to 2.14, no server fills the gap reliably, and the stream refuses
-     * to move (400/10124).
+     * Scales streams with too few peers to the peers that they have. Call it before any server joins, which would
+     * otherwise get a replica whatever its tags are (2.10.27). Up to 2.14, no server fills the gap reliably, and the
+     * stream refuses to move (400/10124).
      */
     protected final void scaleIncompleteStreamsToTheirPeers() {
         if (ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())) {

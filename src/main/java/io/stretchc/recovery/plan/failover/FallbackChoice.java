@@ -132,8 +132,8 @@ final class FallbackChoice {
     }
 
     /**
-     * Finds the unreachable servers to which the meta leader could still give a replica: it marks them as offline only 150
-     * to 240 s after a SIGKILL. A single dead peer does not count, because it is the one that is being removed.
+     * Finds the unreachable servers to which the meta leader could still give a replica: it marks them as offline only
+     * 150 to 240 s after a SIGKILL. A single dead peer does not count, because it is the one that is being removed.
      */
     private List<ServerName> findDeadCandidates(StreamAssessment stream) {
         List<ServerName> deadPeers = deadPeers(stream);
@@ -169,7 +169,9 @@ final class FallbackChoice {
         return Optional.of(replaceDeadPeers(stream, spares, description));
     }
 
-    /** Finds one server for each dead peer that could get temporary tags; none unless all are found and keep the sites. */
+    /**
+     * Finds one server for each dead peer that could get temporary tags; none unless all are found and keep the sites.
+     */
     private List<ServerName> findSpareServers(StreamAssessment stream, Placement placement) {
         List<ServerName> deadPeers = deadPeers(stream);
         int sitesBefore = spread.countSites(stream.peers());

@@ -273,7 +273,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 .anyMatch(replica -> replica.lastSequence() < stream.lastSequence());
     }
 
-    /** Up to 2.14, a removed member can stay a peer of a stream (2.10.27), so the stream drops it before the removal. */
+    /**
+     * Up to 2.14, a removed member can stay a peer of a stream (2.10.27), so the stream drops it before the removal.
+     */
     private void scaleToHolders() {
         for (ScaleDown scaleDown : decisions.scaleDowns()) {
             StreamAssessment stream = scaleDown.stream();

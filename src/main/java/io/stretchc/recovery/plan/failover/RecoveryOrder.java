@@ -13,7 +13,9 @@ enum RecoveryOrder {
     /** From 2.15 on: dead members are removed first. Otherwise the update of a stream without quorum gets no reply. */
     REMOVALS_FIRST,
 
-    /** Up to 2.14: streams move first. Otherwise a stream with one replica of three can be blocked forever (2.10.27). */
+    /**
+     * Up to 2.14: streams move first. Otherwise a stream with one replica of three can be blocked forever (2.10.27).
+     */
     MOVES_FIRST;
 
     static RecoveryOrder of(QuorumChoice quorumChoice, ServerVersion version) {

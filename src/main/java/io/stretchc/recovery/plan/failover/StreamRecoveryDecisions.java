@@ -195,8 +195,8 @@ final class StreamRecoveryDecisions {
     }
 
     /**
-     * Scaling down abandons the unreachable peers, so all of them must be in the lost site. It is also unsafe with an empty
-     * peer, which nats-server could keep instead of a holder.
+     * Scaling down abandons the unreachable peers, so all of them must be in the lost site. It is also unsafe with an
+     * empty peer, which nats-server could keep instead of a holder.
      */
     private boolean canScaleDown(StreamAssessment stream) {
         return context.unreachableOutsideSite(stream.peers()).isEmpty() && !stream.hasEmptyPeer(context);

@@ -50,8 +50,8 @@ final class TemporaryTagAllocator {
     }
 
     /**
-     * Returns the servers in the placement's fallbacks that could get the wanted tags, the best first. The criteria are:
-     * the fewest replicas in one site, the order of the fallbacks, the site of the dead peer, and the lowest load.
+     * Returns the servers in the placement's fallbacks that could get the wanted tags, the best first. The criteria
+     * are: the fewest replicas in one site, the order of the fallbacks, the site of the dead peer, and the lowest load.
      */
     List<ServerName> rankSpareServers(
             Placement placement,

@@ -30,15 +30,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Check which servers are reachable.
- *   <li>Replace the stale peers of streams and consumers ({@code STREAM.PEER.REMOVE}; on 2.10.27, an update that changes
- *       nothing keeps the peer). This comes first so that each new replica is complete before a member leaves.
+ *   <li>Replace the stale peers of streams and consumers ({@code STREAM.PEER.REMOVE}; on 2.10.27, an update that
+ *       changes nothing keeps the peer). This comes first so that each new replica is complete before a member leaves.
  *   <li>Remove the stale members from the meta group one at a time, and stop those that still run.
  *   <li>Move leaders to their preferred sites, and verify the cluster.
  * </ol>
  *
  * <p>A peer without a known name is addressed by its id. Streams accept that from 2.12.6 on (seen on 2.12.15 and
- * 2.15.1); earlier versions reply with 400/10040 (2.10.27, 2.11.17). There, the peer's removal from the meta group gives
- * the stream another server. If the peer is no longer a member, the stream moves to another placement and back.
+ * 2.15.1); earlier versions reply with 400/10040 (2.10.27, 2.11.17). There, the peer's removal from the meta group
+ * gives the stream another server. If the peer is no longer a member, the stream moves to another placement and back.
  */
 public final class PurgePlanner extends AbstractScenarioPlanner {
     private final StalePeers stalePeers;
@@ -126,7 +126,9 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         }
     }
 
-    /** Refuses with a sentence that begins by naming the stream and its stale peers, and that the template continues. */
+    /**
+     * Refuses with a sentence that begins by naming the stream and its stale peers, and that the template continues.
+     */
     @FormatMethod
     private void refuseForStream(
             StreamAssessment stream, Reason reason, @FormatString String template, @Nullable Object... values) {
@@ -262,8 +264,8 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
     }
 
     /**
-     * The connect URLs of a dead server were gone within 3 s (2.10.27). A configured route was dialled once a second until
-     * a configuration without it was loaded (2.10.27, 2.15.1).
+     * The connect URLs of a dead server were gone within 3 s (2.10.27). A configured route was dialled once a second
+     * until a configuration without it was loaded (2.10.27, 2.15.1).
      */
     private void addWarnings() {
         warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);

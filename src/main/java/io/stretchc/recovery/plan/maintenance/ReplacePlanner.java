@@ -102,7 +102,9 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         affectedStreams.forEach(stream -> checkNewReplicaIsSafe(stream, model.name()));
     }
 
-    /** Refuses if a stream would lose its only replica or what an unreachable majority acknowledged, or stay degraded. */
+    /**
+     * Refuses if a stream would lose its only replica or what an unreachable majority acknowledged, or stay degraded.
+     */
     private void checkOtherPeersHoldTheStreams() {
         List<String> withoutSurvivor = affectedStreamNames(StreamAssessment::hasNoSurvivor);
         if (!withoutSurvivor.isEmpty()) {
@@ -178,7 +180,9 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         return found;
     }
 
-    /** Refuses if the new replica could go to an unreachable server or to no server, or leave the stream in fewer sites. */
+    /**
+     * Refuses if the new replica could go to an unreachable server or to no server, or leave the stream in fewer sites.
+     */
     private void checkNewReplicaIsSafe(StreamAssessment stream, ServerName successor) {
         List<ServerName> stayingPeers = Lists.without(stream.peers(), List.of(lostServer));
         List<ServerName> deadCandidates =

@@ -25,8 +25,8 @@ public final class StalePeers {
     }
 
     /**
-     * Returns the undeclared members of the meta group. If connected clusters share the group, only those count that run
-     * in this cluster: any other may belong to one of them, which only the operator knows.
+     * Returns the undeclared members of the meta group. If connected clusters share the group, only those count that
+     * run in this cluster: any other may belong to one of them, which only the operator knows.
      */
     List<Peer> inMetaGroup() {
         return undeclaredMembers()

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,15 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SmallClusters;
 import io.stretchc.recovery.simulate.Effects;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.simulate.Simulator;
@@ -28,7 +36,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every small cluster, every set of its servers stopped and removed: they come back, proved, or there is a reason why not. */
+/**
+ * Every small cluster, every set of its servers stopped and removed: they come back, proved, or there is a reason why
+ * not.
+ */
 class SmallReadmitsTest {
     private static final int MOST = 6;
 

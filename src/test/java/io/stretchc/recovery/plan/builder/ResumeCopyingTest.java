@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,11 @@ import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.Former;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
 import io.stretchc.recovery.steps.StreamId;

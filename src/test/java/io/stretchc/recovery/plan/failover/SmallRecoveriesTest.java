@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,15 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SmallClusters;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
@@ -21,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every small cluster, every site of it lost, with every subset of the other servers dead: a plan that the simulator proves,
- * or a refusal for a reason that is there.
+ * Every small cluster, every site of it lost, with every subset of the other servers dead: a plan that the simulator
+ * proves, or a refusal for a reason that is there.
  */
 class SmallRecoveriesTest {
     private static final SiteName A = new SiteName("a");

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,13 @@ import io.stretchc.Topologies;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SilentServer;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -22,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How streams fall back while a server is silent, and come home; how a server is replaced. The facts are {@link SilentServer}'s. */
+/**
+ * How streams fall back while a server is silent, and come home; how a server is replaced. The facts are {@link
+ * SilentServer}'s.
+ */
 class FallbackPlanTest {
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), false);
     private static final Scenario UNDO = new Scenario.Fallback(List.of(), true);
@@ -156,7 +166,9 @@ class FallbackPlanTest {
         proven(SilentServer.back(version), plan);
     }
 
-    /** Nothing tells where a stream was that the topology does not declare, and silence would look like all being well. */
+    /**
+     * Nothing tells where a stream was that the topology does not declare, and silence would look like all being well.
+     */
     @Test
     void undeclaredStreamWithUnknownHomeIsReported() {
         var bar = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "emea_3");
@@ -178,7 +190,10 @@ class FallbackPlanTest {
                 .anyMatch(w -> w.contains("does not declare `bar`"));
     }
 
-    /** Its metadata says where it was. A server leaves replicas where they are when a placement ends, so it is spread first. */
+    /**
+     * Its metadata says where it was. A server leaves replicas where they are when a placement ends, so it is spread
+     * first.
+     */
     @Test
     void undeclaredStreamReturnsToRecordedHome() {
         var bar = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "emea_3");

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,18 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.ChangedTopology;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SilentServer;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;

@@ -1,11 +1,15 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +17,9 @@ import org.junit.jupiter.api.Test;
 class MoveCapacityTest {
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
 
-    /** {@code em2} has a majority and stays; {@code foo} moves to its servers, where both reserve 60 MB of this limit. */
+    /**
+     * {@code em2} has a majority and stays; {@code foo} moves to its servers, where both reserve 60 MB of this limit.
+     */
     private static PlanResult recover(String limit) {
         World world = LostSite.of("2.10.27");
         world.stream("foo").more = ",\"max_bytes\":62914560";

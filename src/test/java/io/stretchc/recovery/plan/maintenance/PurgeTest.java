@@ -1,10 +1,16 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.plan.Former;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,13 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.plan.Altered;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
@@ -113,7 +120,9 @@ final class FromBackupTest {
                 seen, Map.of(new StreamId("APP", "usr3"), BACKUP, new StreamId("APP", "usr4"), other)));
     }
 
-    /** There nobody moves before the removals: what no removal brings back waits until those that have copies are safe. */
+    /**
+     * There nobody moves before the removals: what no removal brings back waits until those that have copies are safe.
+     */
     @Test
     void on215RestorePrecedesRemovalsOnlyIfTheyWouldReviveStream() {
         World any = LostSite.of("2.15.1");

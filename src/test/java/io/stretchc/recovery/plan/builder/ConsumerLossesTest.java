@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -6,7 +6,16 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.ConsumerLoss.Fate;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SilentServer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,14 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SilentServer;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.Proof;
@@ -38,8 +46,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random clusters, tags and losses: a fallback breaks no unique tag and leaves no stream worse, and its undo ends where it
- * began. Each case is named by its seed.
+ * Random clusters, tags and losses: a fallback breaks no unique tag and leaves no stream worse, and its undo ends where
+ * it began. Each case is named by its seed.
  */
 class FallbackPropertyTest {
     private static final int SAMPLE = 500;
@@ -96,7 +104,9 @@ class FallbackPropertyTest {
         assertThat(twice).as("of %d plans", planned).isGreaterThan(cases / 125);
     }
 
-    /** Of a stream with two dead members the first is only waited for as far as it can be, and the second as a whole. */
+    /**
+     * Of a stream with two dead members the first is only waited for as far as it can be, and the second as a whole.
+     */
     private static int oneAfterTheOther(int seed, Plan plan) {
         List<Step> five = plan.steps().stream()
                 .filter(s -> s.id().text().matches("(remap|await)-APP-e(~2)?"))

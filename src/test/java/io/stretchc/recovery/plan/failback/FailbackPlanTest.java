@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,15 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Projection;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,11 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,15 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Altered;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;

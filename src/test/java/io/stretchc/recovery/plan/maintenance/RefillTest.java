@@ -1,9 +1,14 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SilentServer;
 import io.stretchc.recovery.steps.StreamCondition.StreamLed;
 import java.util.List;
 import org.junit.jupiter.api.Test;

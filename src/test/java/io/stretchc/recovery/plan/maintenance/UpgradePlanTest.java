@@ -1,11 +1,21 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SilentServer;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;

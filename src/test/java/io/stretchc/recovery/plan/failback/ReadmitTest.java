@@ -1,4 +1,4 @@
-package io.stretchc.recovery.plan;
+package io.stretchc.recovery.plan.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,17 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.Former;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
