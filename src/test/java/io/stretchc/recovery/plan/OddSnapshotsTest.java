@@ -26,9 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Snapshots of a cluster in which several things went wrong at once: copies that are gone, servers that came back
- * empty, members that nobody names, leaders that are missing. Each scenario gets a plan that holds the laws, a refusal
- * with its reason, or nothing to do; never a plan that breaks a law of safety.
+ * Plans for random snapshots with several faults at once: missing replicas, empty stores, unnamed peers and missing
+ * leaders. Every scenario must give a safe plan, a refusal with a remedy, or nothing to do.
  */
 public class OddSnapshotsTest {
     private static final List<String> VERSIONS =
@@ -123,9 +122,9 @@ public class OddSnapshotsTest {
         return world;
     }
 
-    /** Changes a snapshot into one that something has happened to. */
+    /** Injects one fault into a snapshot. */
     private record Oddity(Random random) {
-        /** The snapshot in short. */
+        /** Summarizes a snapshot for a failure message. */
         static String told(ClusterSnapshot odd) {
             var text = new StringBuilder("answer: ");
             odd.servers()
@@ -259,7 +258,7 @@ public class OddSnapshotsTest {
             return emptied(left, gone);
         }
 
-        /** The server has no copy any more. */
+        /** Removes the server's replica. */
         private ClusterSnapshot emptied(ClusterSnapshot now, ServerName server) {
             return streams(
                     now,

@@ -9,10 +9,7 @@ import io.stretchc.recovery.simulate.World;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What the planner plans for a site that is lost, and for one that comes back, the simulator proves, every prefix of
- * it.
- */
+/** The simulator verifies every prefix of the plans for the loss and the return of a site. */
 class PlannedProofTest {
     private static final SiteName US = new SiteName("us");
 

@@ -39,7 +39,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The order of steps per version class, and what is refused. The facts are those of {@link LostSite}. */
+/**
+ * Tests the step order of failovers for each class of versions, and their refusals, on the fixtures of {@link
+ * LostSite}.
+ */
 class PlannerTest {
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
     private static final Scenario BRIDGE = new Scenario.Bridge(new SiteName("us"));
@@ -152,7 +155,7 @@ class PlannerTest {
         assertThat(rescue.before()).contains(new NoMetaLeader());
     }
 
-    /** For some seconds after the loss a survivor that led goes on naming itself. */
+    /** A surviving leader keeps its claim for some seconds after it lost its followers. */
     @Test
     void metaLeaderWithoutQuorumDoesNotCount() {
         World world = LostSite.of("2.10.27").claimedBy("emea_1");
@@ -364,7 +367,7 @@ class PlannerTest {
                 .doesNotContain("RecreateStream");
     }
 
-    /** Whether the meta leader lists a stream without a copy depends on the login, but the plan must not. */
+    /** The credentials decide whether a stream without replicas is listed, but the plan must not depend on that. */
     @Test
     void lostDeclaredStreamIsTreatedAlikeWhetherListedOrNot() {
         ClusterSnapshot listed = LostSite.withoutFoo("2.15.3").look();
@@ -385,7 +388,7 @@ class PlannerTest {
         return new ClusterSnapshot(s.cluster(), s.domain(), s.servers(), s.meta(), streams, s.gaps());
     }
 
-    /** A stream that the topology does not declare, of which no copy is left, on servers of any kind. */
+    /** Covers undeclared streams without a surviving replica, on all versions. */
     private static World withOrders(String version, String... members) {
         World world = LostSite.of(version);
         var orders = new World.Stream(members[0], java.util.Arrays.copyOfRange(members, 1, members.length));
@@ -451,7 +454,7 @@ class PlannerTest {
         assertThat(plan.steps()).hasSizeGreaterThan(20_000);
     }
 
-    /** Without them, nats-server ends at once: it cannot read what its configuration includes. */
+    /** nats-server exits at once if a file that its configuration includes is missing. */
     @Test
     void startOfStandbyNamesIncludedFilesBeforeCommand() {
         ResolvedTopology topology = Topologies.resolve(LostSite.TEXT

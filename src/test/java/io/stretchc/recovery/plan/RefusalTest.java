@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class RefusalTest {
-    /** A refusal that is part of another one passes here twice. */
+    /** A refusal that is nested in another one gets its command arguments twice. */
     @Test
     void suggestedCommandGetsTopologyArgumentOnlyOnce() {
         var refusal =

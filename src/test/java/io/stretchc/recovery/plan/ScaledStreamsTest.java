@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams that have fewer members than replicas, or fewer servers than they need, and servers that no topology has. */
+/** Tests plans for streams with too few peers or too few servers, and for undeclared servers. */
 class ScaledStreamsTest {
     private static final SiteName US = new SiteName("us");
     private static final Scenario UPGRADE =
@@ -51,10 +51,7 @@ class ScaledStreamsTest {
                         new KnownDead(List.of(new ServerName("us_1"), new ServerName("us_2"), new ServerName("us_3"))));
     }
 
-    /**
-     * It takes no other placement before the move ends (400/10124), and only another number of replicas gives up the
-     * lost member.
-     */
+    /** A moving stream accepts no other placement (400/10124), so only scaling drops its lost peer. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.10.27", "2.11.17"})
     void streamMovingOutOfLostSiteKeepsItsDestination(String version) {
@@ -109,7 +106,7 @@ class ScaledStreamsTest {
         assertThat(steps(plan, "retag-")).isEmpty();
     }
 
-    /** It counted like the servers of its site, and has no place when they are back. */
+    /** The lost arbiter counts like the servers of its site, and is removed when they are back. */
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.10"})
     void lostArbiterHasStandInUntilSiteIsBack(String version) {
@@ -144,7 +141,7 @@ class ScaledStreamsTest {
         assertThat(steps(plan, "scale-")).containsExactly("Scale the stream foo of APP to 3 replicas");
     }
 
-    /** The plan that took them noted so in the stream, as no topology says how many it has. */
+    /** The earlier plan recorded the number of replicas in the stream's metadata, because no topology declares it. */
     @Test
     void undeclaredStreamIsReportedUntilItsReplicasAreRestored() {
         var bar = new World.Stream("emea_1", "us_1");
@@ -239,7 +236,7 @@ class ScaledStreamsTest {
         assertThat(LostSite.refused(result)).extracting(Refusal::reason).containsExactly(Refusal.Reason.UNKNOWN_SITE);
     }
 
-    /** It needs both of its replicas to accept writes. */
+    /** A stream with two replicas needs both to accept writes. */
     @Test
     void twoReplicaStreamHasThirdDuringRestarts() {
         World world = two();
@@ -266,7 +263,7 @@ class ScaledStreamsTest {
                 .satisfies(r -> assertThat(r.sentence()).contains("`two` of `APP` has two replicas"));
     }
 
-    /** The meta group counts them all the same, and needs all that are left. */
+    /** The dead members still count for the quorum, so the meta group needs all remaining ones. */
     @Test
     void restartIsRefusedBesideDeadUndeclaredMembers() {
         World world = World.healthy().killed("emea_3", "us_3");

@@ -20,9 +20,10 @@ class UnknownSettingsTest {
         world.server("a1").version = "2.15.4";
         world.server("a2").version = "2.15.4";
         world.server("a3").version = "2.15.3";
-        var facts = new PlanningContext(new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:0", null), null);
+        var context =
+                new PlanningContext(new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:0", null), null);
 
-        assertThat(PlanPreconditions.refusals(PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS, facts))
+        assertThat(PlanPreconditions.refusals(PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS, context))
                 .singleElement()
                 .satisfies(r -> assertThat(r.sentence()).contains("`a3` would not start", "`max_connect_line`"));
     }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of consumers that have fewer replicas than their stream, or too few that answer. */
+/** Tests the loss report for consumers with fewer replicas than their stream, or without a quorum. */
 class ConsumerLossesTest {
-    /** {@code us_2} is silent, and the only copy of {@code c1} with it. */
+    /** {@code us_2} is unreachable and has the only replica of {@code c1}. */
     private static Plan silentServer(Scenario scenario) {
         World world = World.healthy();
         world.stream("foo").unseen.add("c1");
@@ -78,7 +78,7 @@ class ConsumerLossesTest {
         assertThat(LostSite.ids(LostSite.planned(planned))).contains("await-APP-foo");
     }
 
-    /** Without a meta leader, no list has the consumers of which no survivor has a copy. */
+    /** Without a meta leader, consumers without a surviving replica are not listed. */
     @Test
     void unlistedConsumersCauseWarning() {
         World world = LostSite.of("2.10.27").gap("account APP", "its list of streams could not be read");
@@ -93,7 +93,7 @@ class ConsumerLossesTest {
                 .warnings();
     }
 
-    /** Nobody holds the stream: what is restored has the position of the backup, and what is created anew has none. */
+    /** Consumers of a restored stream get the position of the backup; those of a recreated stream are lost. */
     @Test
     void consumersOfRecreatedStreamAreInLossReport() {
         assertThat(LostSite.recoverFromBackup("2.12.8").consumers())

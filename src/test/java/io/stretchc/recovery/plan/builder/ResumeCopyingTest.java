@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A stream that others copy from moves: they must not wait until their leaders notice. */
+/** When an origin moves, its mirrors and sourcing streams must resume without waiting for a timeout. */
 class ResumeCopyingTest {
     private static Plan recover(World world) {
         return LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
@@ -62,7 +62,7 @@ class ResumeCopyingTest {
                 .satisfies(l -> assertThat(l.why()).contains("is still in `r1em`"));
     }
 
-    /** Its copies are moved next, and a move can undo what was done for the leaders of others. */
+    /** The copying streams move next, and a move can undo an earlier leader transfer. */
     @Test
     void copyingStreamLeadersReturnToPreferredSiteAfterAllMoves() {
         World world = World.healthy()

@@ -57,7 +57,7 @@ class ConvergePlanTest {
         assertThat(step(steps, "create-APP-copies").risk()).isEqualTo(Risk.SAFE);
     }
 
-    /** The topology may only have taken its removal back. */
+    /** The new server may have been removed shortly before. */
     @Test
     void joiningServerMayHaveToWaitUntilItsNameIsAdmitted() {
         assertThat(ChangedTopology.plan("2.12.15").warnings())
@@ -78,7 +78,7 @@ class ConvergePlanTest {
                 .containsExactly("census", "create-APP-foo", "lead-APP-foo", "lead-meta", "verify");
     }
 
-    /** Somebody deleted it by mistake: once it exists, no backup can be restored. */
+    /** The stream may have been deleted by mistake, and once it exists, no backup can be restored. */
     @Test
     void missingStreamIsRestoredFromBackupOrCreatedEmptyWithWarning() {
         World world = World.healthy().without("foo");
@@ -319,7 +319,7 @@ class ConvergePlanTest {
                 .satisfies(s -> assertThat(s.reason()).contains("It lacks 7 messages of its origin now"));
     }
 
-    /** Somebody promoted a mirror, or made a declared stream anew as a mirror. */
+    /** An operator promoted a mirror, or recreated a declared stream as a mirror. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -428,7 +428,7 @@ class ConvergePlanTest {
                                 .contains(Reason.SURVIVORS_MISSING));
     }
 
-    /** The meta leader makes way for a restart, which is not yet its way home. */
+    /** The meta leader steps down for its restart, which does not yet move it to its preferred site. */
     @Test
     void streamsMoveAfterTheirLeadersRestarted() {
         World world = ChangedTopology.cluster("2.12.15");
@@ -478,7 +478,7 @@ class ConvergePlanTest {
         assertThat(MarkdownPlan.render(new PlanView(plan, "", ""))).contains("| messages deleted |", "an upper bound");
     }
 
-    /** A part of a change leaves the rest of the cluster as it is, and the laws hold for it as well. */
+    /** A partial change leaves the rest of the cluster alone, and keeps the safety rules. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a site comes back, per version class, and what is refused. The facts are those of {@link AfterRecovery}. */
+/**
+ * Tests restores and returns for each class of versions, and their refusals, on the fixtures of {@link AfterRecovery}.
+ */
 class FailbackPlanTest {
     private static final SiteName US = new SiteName("us");
     private static final Scenario RESTORE = new Scenario.Restore(US);
@@ -104,7 +106,7 @@ class FailbackPlanTest {
                 .noneSatisfy(r -> assertThat(r.wayOut()).startsWith("Stop it"));
     }
 
-    /** Nobody who answers knows its replicas, and to wait for none would be to wait for ever. */
+    /** No reachable server knows the stream's number of replicas, so a wait for them would never end. */
     @Test
     void returnDoesNotWaitForStreamWithoutConfiguration() {
         ClusterSnapshot seen = Projection.of(AfterRecovery.bridged("2.10.27"), "STRETCH");

@@ -100,7 +100,7 @@ class ReadmitTest {
         proved(plan, world);
     }
 
-    /** Its store holds its copies: emptied, as a readmission does, the only copy of a stream would be gone. */
+    /** The server's store still has its replicas, and a readmission would empty it. */
     @Test
     void memberWithDisabledJetStreamIsNotReadmitted() {
         World world = World.healthy();
@@ -115,7 +115,7 @@ class ReadmitTest {
                 });
     }
 
-    /** A plan would take it for a stream without a copy, and create it anew or restore it. */
+    /** A plan would mistake the stream for one without replicas, and recreate or restore it. */
     @Test
     void readmissionIsRefusedWhileStreamIsNotServed() {
         World world = World.healthy();
@@ -175,7 +175,9 @@ class ReadmitTest {
         prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.look(world), LostSite.RICH));
     }
 
-    /** Their originals come empty: three copies give way one by one, and a single one moves to other servers before. */
+    /**
+     * The originals start empty, so three replicas are replaced one at a time, and a single replica moves away first.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
     void streamHeldOnlyByStandInsIsPreserved(String version) {

@@ -36,10 +36,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Every small cluster, every set of its servers stopped and removed: they come back, proved, or there is a reason why
- * not.
- */
+/** For every small cluster and every set of removed servers, the readmission is verified or correctly refused. */
 class SmallReadmitsTest {
     private static final int MOST = 6;
 

@@ -29,10 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * How streams fall back while a server is silent, and come home; how a server is replaced. The facts are {@link
- * SilentServer}'s.
- */
+/** Tests fallbacks, moving home and replacements on a cluster with one unreachable server. */
 class FallbackPlanTest {
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), false);
     private static final Scenario UNDO = new Scenario.Fallback(List.of(), true);
@@ -166,9 +163,7 @@ class FallbackPlanTest {
         proven(SilentServer.back(version), plan);
     }
 
-    /**
-     * Nothing tells where a stream was that the topology does not declare, and silence would look like all being well.
-     */
+    /** The home of an undeclared stream is unknown, and saying nothing would suggest that it is at home. */
     @Test
     void undeclaredStreamWithUnknownHomeIsReported() {
         var bar = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "emea_3");
@@ -341,7 +336,7 @@ class FallbackPlanTest {
                 .containsSubsequence("retag-us_3", "remap-APP-foo", "await-APP-foo", "lead-APP-foo", "lead-meta");
     }
 
-    /** Under load a replica is a message behind in one look, and in the next it is not. */
+    /** Under load, a replica can be one message behind in one snapshot and current in the next. */
     @Test
     void homeWaitsForLaggingReplicaAndBreaksNoSafetyRule() {
         World back = SilentServer.back("2.10.27");

@@ -104,9 +104,7 @@ class FallbackPropertyTest {
         assertThat(twice).as("of %d plans", planned).isGreaterThan(cases / 125);
     }
 
-    /**
-     * Of a stream with two dead members the first is only waited for as far as it can be, and the second as a whole.
-     */
+    /** With two dead peers, the first wait covers the reachable replicas, and the second all replicas. */
     private static int oneAfterTheOther(int seed, Plan plan) {
         List<Step> five = plan.steps().stream()
                 .filter(s -> s.id().text().matches("(remap|await)-APP-e(~2)?"))

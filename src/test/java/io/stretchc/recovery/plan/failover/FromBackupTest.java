@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams of which no copy is left, and a backup is. */
+/** Tests the recovery of streams that have a backup but no surviving replica. */
 final class FromBackupTest {
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
     private static final Backup BACKUP = LostSite.BACKUP;
@@ -121,7 +121,8 @@ final class FromBackupTest {
     }
 
     /**
-     * There nobody moves before the removals: what no removal brings back waits until those that have copies are safe.
+     * On 2.15, streams move after the removals, so a restore waits for them unless the removals would revive the
+     * stream.
      */
     @Test
     void on215RestorePrecedesRemovalsOnlyIfTheyWouldReviveStream() {

@@ -13,7 +13,7 @@ import io.stretchc.recovery.plan.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Survivors that have no room for what a recovery moves to them. */
+/** Tests recoveries in which the survivors lack the storage for the streams that move to them. */
 class MoveCapacityTest {
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
 

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every small cluster, every site of it lost, with every subset of the other servers dead: a plan that the simulator
- * proves, or a refusal for a reason that is there.
+ * For every small cluster, every lost site and every subset of other dead servers, the recovery is verified by the
+ * simulator or refused for a reason that applies.
  */
 class SmallRecoveriesTest {
     private static final SiteName A = new SiteName("a");
@@ -146,7 +146,7 @@ class SmallRecoveriesTest {
         return topology.backbone().voters().stream().map(m -> m.name().text()).toList();
     }
 
-    /** By the counts alone, without what the planner thinks of them. */
+    /** Computed from the numbers of servers alone, independently of the planner. */
     private static boolean rightly(
             Reason reason,
             ClusterSnapshot snapshot,

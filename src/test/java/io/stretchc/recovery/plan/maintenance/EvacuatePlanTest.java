@@ -73,7 +73,7 @@ class EvacuatePlanTest {
         assertThat(evacuate("2.12.15", "us_9")).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
-    /** The law about evacuations sees what would break when the servers stop. */
+    /** The safety rule for evacuations detects what would break when the servers stop. */
     @Test
     void evacuationWithoutArbiterOrMoveFailsVerification() {
         PlannedScenario scenario = PlannedScenario.of("evacuate", "2.12.15");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How traces of former servers go, and what is no trace. */
+/** Tests the removal of stale peers, and which servers do not count as stale. */
 class PurgeTest {
     private static final List<String> ALL = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
     private static final Scenario PURGE = new Scenario.Purge();
@@ -97,7 +97,7 @@ class PurgeTest {
         proved(plan, world);
     }
 
-    /** A peer that nobody can name is a member, and holds a replica of {@code foo}. */
+    /** A peer without a known name is a member and has a replica of {@code foo}. */
     private static World nameless(String version) {
         World world = World.healthy();
         ALL.forEach(s -> world.server(s).version = version);

@@ -13,7 +13,7 @@ import io.stretchc.recovery.steps.StreamCondition.StreamLed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Streams whose leader lacks messages that another copy has. */
+/** Tests the repair of streams whose leader lacks messages that a follower has. */
 class RefillTest {
     private static final String VERSION = "2.12.15";
 

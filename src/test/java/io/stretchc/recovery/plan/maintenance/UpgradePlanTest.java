@@ -99,7 +99,7 @@ class UpgradePlanTest {
                 .noneSatisfy(w -> assertThat(w).contains("consumers or more"));
     }
 
-    /** The flag spares the older servers, so no release comes between. */
+    /** The feature flag protects the older servers, so no intermediate version is needed. */
     @Test
     void directUpgradeSetsFeatureFlagOnEachServer() {
         World start = SilentServer.world("2.12.15");
@@ -114,7 +114,7 @@ class UpgradePlanTest {
         assertThat(Simulator.prove(start, direct).violations()).isEmpty();
     }
 
-    /** The releases that run side by side are those of the two halves of an upgrade that somebody began by hand. */
+    /** Two versions run side by side because an operator began the upgrade manually. */
     @Test
     void manuallyBegunUpgradeIsFinished() {
         World half = upgraded(SilentServer.world("2.12.15"), "2.12.15", "2.14.10");
