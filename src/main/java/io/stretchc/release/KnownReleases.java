@@ -13,92 +13,98 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The releases of nats-server 2 from 2.9 on, from the table in {@code releases.txt}. */
+/** The published versions of nats-server from 2.9 on, as listed in {@code releases.txt}. */
 public final class KnownReleases {
     private static final NavigableSet<ServerVersion> ALL =
             Collections.unmodifiableNavigableSet(PackagedText.table("release/releases.txt")
                     .lines()
-                    .flatMap(KnownReleases::line)
+                    .flatMap(KnownReleases::parseLine)
                     .collect(TreeSet::new, TreeSet::add, TreeSet::addAll));
 
     private KnownReleases() {}
 
-    /** The newest release. */
     public static ServerVersion newest() {
         return ALL.last();
     }
 
-    /** Returns whether the tables of stretchc cover this version. */
+    /** Returns whether the version is listed, so that the other tables of this package cover it. */
     public static boolean knows(ServerVersion version) {
         return ALL.contains(version);
     }
 
-    /** The newest release of each minor version, oldest first. */
+    /** Returns the newest patch of each minor version, oldest first. */
     public static List<ServerVersion> newestOfEach() {
-        return ALL.stream().filter(v -> v.equals(newestLike(v))).toList();
+        return ALL.stream().filter(v -> v.equals(newestOfSameMinor(v))).toList();
     }
 
-    /** The newest release of the next minor version; empty if there is none. */
+    /** Returns the newest patch of the next minor version, if there is one. */
     public static Optional<ServerVersion> newestOfNext(ServerVersion version) {
         return newestOfEach().stream()
-                .filter(v -> v.compareTo(version) > 0 && !v.equals(newestLike(version)))
+                .filter(v -> v.compareTo(version) > 0 && !v.equals(newestOfSameMinor(version)))
                 .findFirst();
     }
 
     /**
-     * The release that a newer version is assumed to behave like: the newest of its minor version, or the newest of all.
-     * Empty if the version is not newer.
+     * For a version that is newer than the known ones, returns the version that it is assumed to behave like: the
+     * newest patch of its minor version, or the newest of all. Empty for any other version.
      */
     public static Optional<ServerVersion> standsFor(ServerVersion version) {
         if (version.compareTo(newest()) > 0) {
             return Optional.of(newest());
         }
-        ServerVersion like = newestLike(version);
-        return like != null && version.compareTo(like) > 0 ? Optional.of(like) : Optional.empty();
+        ServerVersion newestPatch = newestOfSameMinor(version);
+        return newestPatch != null && version.compareTo(newestPatch) > 0 ? Optional.of(newestPatch) : Optional.empty();
     }
 
-    /** Returns whether there is no such release, although there are older and newer ones. */
+    /** Returns whether the version was never published, although older and newer ones were. */
     public static boolean skips(ServerVersion version) {
         return !ALL.contains(version)
                 && version.compareTo(ALL.first()) > 0
                 && standsFor(version).isEmpty();
     }
 
-    /** The releases next to a version that was skipped: the one before it and the one after it. */
+    /** Returns the known versions immediately before and after a version. */
     public static List<ServerVersion> nextTo(ServerVersion version) {
         return Stream.of(ALL.lower(version), ALL.higher(version))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    /** The newest release between two that may run beside both. */
-    static ServerVersion newestBeside(ServerVersion older, ServerVersion newer) {
+    /** Returns the newest version between two others that can share a cluster with each of them. */
+    static ServerVersion newestCompatibleWithBoth(ServerVersion older, ServerVersion newer) {
         return ALL.subSet(older, false, newer, false).descendingSet().stream()
                 .filter(v -> Upgrades.runTogether(older, v) && Upgrades.runTogether(v, newer))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** The newest release that lacks what this one has, and that may run beside it; empty if there is none. */
+    /**
+     * Returns the newest older version that can share a cluster with this one, and for which a fact about this one is
+     * not true.
+     */
     public static Optional<ServerVersion> newestWithout(ServerFact fact, ServerVersion version) {
         return ALL.headSet(version, false).descendingSet().stream()
                 .filter(v -> fact.isTrueFor(version) && !fact.isTrueFor(v) && Upgrades.runTogether(v, version))
                 .findFirst();
     }
 
-    private static @Nullable ServerVersion newestLike(ServerVersion version) {
+    private static @Nullable ServerVersion newestOfSameMinor(ServerVersion version) {
         return ALL.descendingSet().stream()
                 .filter(v -> v.major() == version.major() && v.minor() == version.minor())
                 .findFirst()
                 .orElse(null);
     }
 
-    private static Stream<ServerVersion> line(String line) {
+    /** Parses a line such as {@code 2.9 0-12 14-25}. */
+    private static Stream<ServerVersion> parseLine(String line) {
         String[] words = line.split(" +", -1);
-        return Arrays.stream(words).skip(1).flatMapToInt(KnownReleases::patches).mapToObj(p -> version(words[0], p));
+        return Arrays.stream(words)
+                .skip(1)
+                .flatMapToInt(KnownReleases::parsePatchRange)
+                .mapToObj(p -> version(words[0], p));
     }
 
-    private static IntStream patches(String word) {
+    private static IntStream parsePatchRange(String word) {
         String[] ends = word.split("-", -1);
         return IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]));
     }

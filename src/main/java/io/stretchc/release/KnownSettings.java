@@ -12,74 +12,88 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The settings of nats-server by release, from the table in {@code settings.txt}. A server that does not know a setting does not start. */
+/**
+ * Which configuration settings each nats-server version has, as listed in {@code settings.txt}. A server refuses to
+ * start with a setting that it does not know.
+ */
 public final class KnownSettings {
-    /** The block of settings outside any other. */
+    /** The name that stands for the top level of a configuration. */
     public static final String TOP = "top";
 
-    private static final Map<String, Map<String, Known>> BLOCKS = blocks();
+    private static final Map<String, Map<String, KnownSetting>> BLOCKS = readTable();
 
-    /** A setting: the first of its names, and the releases from which on a server has it. */
-    private record Known(String usual, List<ServerVersion> from) {}
+    /**
+     * A listed setting.
+     *
+     * @param canonicalName the name that stands for all its synonyms
+     * @param introducedIn the version that introduced it, then the first patch to have it in each later minor version that
+     *     started without it; empty if 2.9.0 has it
+     */
+    private record KnownSetting(String canonicalName, List<ServerVersion> introducedIn) {}
 
     private KnownSettings() {}
 
-    /** Returns whether the settings of this block are listed. */
     public static boolean lists(String block) {
         return BLOCKS.containsKey(block);
     }
 
-    /** Returns whether a release has a setting, its name in lower case. Of releases to come, nothing is denied. */
+    /**
+     * Returns whether a version has a setting. A version newer than all known ones is assumed to have every setting.
+     *
+     * @param name in lower case
+     */
     public static boolean has(String block, String name, ServerVersion version) {
         if (version.compareTo(KnownReleases.newest()) > 0) {
             return true;
         }
-        Known known = BLOCKS.getOrDefault(block, Map.of()).get(name);
+        KnownSetting known = BLOCKS.getOrDefault(block, Map.of()).get(name);
         if (known == null) {
             return false;
         }
-        List<ServerVersion> from = known.from();
-        Optional<ServerVersion> own = inMinor(from, version);
-        return own.map(f -> version.compareTo(f) >= 0)
-                .orElseGet(() -> from.isEmpty() || version.compareTo(from.get(0)) >= 0);
+        return since(block, name, version)
+                .map(first -> version.compareTo(first) >= 0)
+                .orElse(true);
     }
 
-    /** The names of those extra settings of a server that a release does not have. */
+    /** Returns the names of the extra settings that other versions have, but this one does not. */
     public static List<String> unknown(Setting.Block extra, ServerVersion version) {
-        var unknown = new ArrayList<String>();
+        var unsupported = new ArrayList<String>();
         for (Setting.Named setting : extra.entries()) {
             String name = setting.name().toLowerCase(Locale.ROOT);
-            if (lacks(TOP, name, version)) {
-                unknown.add(name);
+            if (isOnlyInOtherVersions(TOP, name, version)) {
+                unsupported.add(name);
             } else if (setting.value() instanceof Setting.Block block) {
                 block.entries().stream()
                         .map(inner -> inner.name().toLowerCase(Locale.ROOT))
-                        .filter(inner -> lacks(name, inner, version))
-                        .forEach(inner -> unknown.add(name + "." + inner));
+                        .filter(inner -> isOnlyInOtherVersions(name, inner, version))
+                        .forEach(inner -> unsupported.add(name + "." + inner));
             }
         }
-        return unknown;
+        return unsupported;
     }
 
-    /** Returns whether other releases have a setting, and this one does not. */
-    private static boolean lacks(String block, String name, ServerVersion version) {
+    private static boolean isOnlyInOtherVersions(String block, String name, ServerVersion version) {
         return BLOCKS.getOrDefault(block, Map.of()).containsKey(name) && !has(block, name, version);
     }
 
-    /** The first release that has a setting: in the minor version of this one, or of all. */
+    /**
+     * Returns the first version that has a setting: within the given minor version if that started without it, or else
+     * overall. Empty if the setting is unknown or exists since 2.9.0.
+     */
     public static Optional<ServerVersion> since(String block, String name, ServerVersion version) {
-        Known known = BLOCKS.getOrDefault(block, Map.of()).get(name);
-        List<ServerVersion> from = known == null ? List.of() : known.from();
-        return inMinor(from, version).or(() -> from.stream().findFirst());
+        KnownSetting known = BLOCKS.getOrDefault(block, Map.of()).get(name);
+        List<ServerVersion> introducedIn = known == null ? List.of() : known.introducedIn();
+        return findInSameMinor(introducedIn, version)
+                .or(() -> introducedIn.stream().findFirst());
     }
 
-    /** The first of the names of a setting, which stands for its synonyms; any other name stands for itself. */
+    /** Returns the name that stands for a setting and its synonyms. An unknown name is returned unchanged. */
     public static String usual(String block, String name) {
-        Known known = BLOCKS.getOrDefault(block, Map.of()).get(name);
-        return known == null ? name : known.usual();
+        KnownSetting known = BLOCKS.getOrDefault(block, Map.of()).get(name);
+        return known == null ? name : known.canonicalName();
     }
 
-    /** The settings that a release has in a block. */
+    /** Returns the names of the settings that a version has in a block. */
     public static NavigableSet<String> names(String block, ServerVersion version) {
         var names = new TreeSet<String>();
         BLOCKS.getOrDefault(block, Map.of()).keySet().stream()
@@ -88,25 +102,26 @@ public final class KnownSettings {
         return names;
     }
 
-    private static Optional<ServerVersion> inMinor(List<ServerVersion> from, ServerVersion version) {
-        return from.stream()
+    private static Optional<ServerVersion> findInSameMinor(List<ServerVersion> introducedIn, ServerVersion version) {
+        return introducedIn.stream()
                 .filter(f -> f.major() == version.major() && f.minor() == version.minor())
                 .findFirst();
     }
 
-    private static Map<String, Map<String, Known>> blocks() {
-        var blocks = new TreeMap<String, Map<String, Known>>();
+    /** Parses lines of the form {@code block name=synonym:version:version ...}. */
+    private static Map<String, Map<String, KnownSetting>> readTable() {
+        var blocks = new TreeMap<String, Map<String, KnownSetting>>();
         for (String line : PackagedText.table("release/settings.txt").lines().toList()) {
             String[] words = line.split(" ", -1);
-            Map<String, Known> block = blocks.computeIfAbsent(words[0], b -> new TreeMap<>());
+            Map<String, KnownSetting> block = blocks.computeIfAbsent(words[0], b -> new TreeMap<>());
             for (String word : List.of(words).subList(1, words.length)) {
                 String[] parts = word.split(":", -1);
-                var from = new ArrayList<ServerVersion>();
-                for (String release : List.of(parts).subList(1, parts.length)) {
-                    from.add(ServerVersion.parse(release).orElseThrow());
+                var introducedIn = new ArrayList<ServerVersion>();
+                for (String version : List.of(parts).subList(1, parts.length)) {
+                    introducedIn.add(ServerVersion.parse(version).orElseThrow());
                 }
                 List<String> names = List.of(parts[0].split("=", -1));
-                names.forEach(name -> block.put(name, new Known(names.get(0), from)));
+                names.forEach(name -> block.put(name, new KnownSetting(names.get(0), introducedIn)));
             }
         }
         return blocks;

@@ -4,12 +4,12 @@ package io.stretchc.release;
 public final class Quorum {
     private Quorum() {}
 
-    /** Votes that a group of this size needs. */
+    /** Returns the number of votes that a group of this size needs. */
     public static int of(int members) {
         return members / 2 + 1;
     }
 
-    /** How many members may fail while the group goes on. */
+    /** Returns how many members can fail without the loss of quorum. */
     public static int margin(int members) {
         return members - of(members);
     }

@@ -2,105 +2,112 @@ package io.stretchc.release;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which changes of a configuration a running nats-server takes by a reload, and which need a restart: the answers of real
- * servers, one column for each release that was asked. ReloadTableIT asks them and writes the table.
+ * Which configuration changes nats-server applies on a reload, and which need a restart. {@code ReloadTableIT} measures
+ * this on real servers and writes {@code reload.txt}.
+ *
+ * @param versions the measured versions, in ascending order
+ * @param rows the result for each measured version, by setting and kind of change
  */
-public record ReloadTable(List<ServerVersion> releases, Map<String, List<String>> rows) {
-    /** The cell of a release that does not have the setting. */
+public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>> rows) {
+    /** The result for a version that does not have the setting. */
     public static final String ABSENT = "-";
 
     public static final String RELOAD = "reload";
     public static final String RESTART = "restart";
 
-    /** The server ends with a panic instead of an answer. */
+    /** The result if the reload makes the server panic. */
     public static final String CRASH = "crash";
 
     /**
-     * Reads the table. After comments and a line with the names of the columns, each line has a setting, what became of
-     * it, the answer of each release, and the reason that the newest server gave for a refusal.
+     * Parses the table. After comments and a header, each line has a setting, the kind of change, the result for each
+     * version, and the reason that the newest server gave for refusing the reload.
      */
     public static ReloadTable read(String text) {
         List<String[]> lines = text.lines()
                 .filter(l -> !l.startsWith("#") && !l.isBlank())
                 .map(l -> l.trim().split(" +", -1))
                 .toList();
-        List<ServerVersion> releases = Arrays.stream(lines.get(0))
+        List<ServerVersion> versions = Arrays.stream(lines.get(0))
                 .map(ServerVersion::parse)
-                .flatMap(java.util.Optional::stream)
+                .flatMap(Optional::stream)
                 .toList();
         var rows = new HashMap<String, List<String>>();
         for (String[] line : lines.subList(1, lines.size())) {
-            rows.put(line[0] + " " + line[1], List.of(line).subList(2, 2 + releases.size()));
+            rows.put(line[0] + " " + line[1], List.of(line).subList(2, 2 + versions.size()));
         }
-        return new ReloadTable(releases, rows);
+        return new ReloadTable(versions, rows);
     }
 
     /**
-     * A verdict on a change.
+     * Whether a reload applies a change.
      *
-     * @param reloads whether a reload is enough
-     * @param basis why, with the releases that it rests on, as a part of a sentence
+     * @param basis the reason, with the versions that it is based on, as a clause for a message
      */
     public record Verdict(
             @JsonProperty("reloads") boolean reloads,
-            @JsonProperty("basis") String basis) {}
+            @JsonProperty("basis") String basis) {
+        public static Verdict reload(String basis) {
+            return new Verdict(/* reloads= */ true, basis);
+        }
 
-    /**
-     * The verdict for a release. A release that was not asked is judged by the ones before and after it; where they differ,
-     * or where nothing is known, the server is to be restarted.
-     *
-     * @param setting the kind of the setting, such as {@code accounts.*.users.*}
-     * @param change what became of it, in one word
-     * @param release null if it is not known: then all releases must agree
-     */
-    public Verdict verdict(String setting, String change, @Nullable ServerVersion release) {
-        List<String> cells = rows.getOrDefault(setting + " " + change, rows.get(setting + " changed"));
-        if (cells == null) {
-            return new Verdict(false, "whether a reload is enough is not known");
+        public static Verdict restart(String basis) {
+            return new Verdict(/* reloads= */ false, basis);
         }
-        var asked = new ArrayList<Integer>();
-        for (int i = 0; i < releases.size(); i++) {
-            if (!cells.get(i).equals(ABSENT) && near(i, release)) {
-                asked.add(i);
-            }
-        }
-        if (asked.isEmpty()) {
-            return new Verdict(false, "whether " + Objects.requireNonNull(release) + " can reload it is not known");
-        }
-        boolean reloads = asked.stream().allMatch(i -> cells.get(i).equals(RELOAD));
-        boolean crashes = asked.stream().anyMatch(i -> cells.get(i).equals(CRASH));
-        String word = reloads ? RELOAD : crashes ? CRASH : RESTART;
-        String which = asked.stream()
-                .filter(i -> cells.get(i).equals(word))
-                .map(i -> releases.get(i).toString())
-                .collect(Collectors.joining(" and "));
-        String refusal = crashes ? "a reload crashes " + which : which + " cannot reload it, so the server restarts";
-        return new Verdict(reloads, reloads ? which + " can reload it" : refusal);
     }
 
-    /** Returns whether a column is that of the release, or the last one before it, or the first one after it. */
-    private boolean near(int column, @Nullable ServerVersion release) {
-        if (release == null) {
+    /**
+     * Decides whether a reload applies a change. A version that was not measured is judged by the measured ones before
+     * and after it. If these disagree, or nothing is known, the server needs a restart.
+     *
+     * @param setting the pattern of the setting, such as {@code accounts.*.users.*}
+     * @param change the kind of change, such as {@code added} or {@code raised}
+     * @param version null if it is unknown, in which case all measured versions must agree
+     */
+    public Verdict verdict(String setting, String change, @Nullable ServerVersion version) {
+        List<String> results = rows.getOrDefault(setting + " " + change, rows.get(setting + " changed"));
+        if (results == null) {
+            return Verdict.restart("whether a reload is enough is not known");
+        }
+        var versionsByResult = new HashMap<String, StringJoiner>();
+        for (int column = 0; column < versions.size(); column++) {
+            if (!results.get(column).equals(ABSENT) && isRelevant(column, version)) {
+                versionsByResult
+                        .computeIfAbsent(results.get(column), result -> new StringJoiner(" and "))
+                        .add(versions.get(column).toString());
+            }
+        }
+        if (versionsByResult.containsKey(CRASH)) {
+            return Verdict.restart("a reload crashes " + versionsByResult.get(CRASH));
+        }
+        if (versionsByResult.containsKey(RESTART)) {
+            return Verdict.restart(versionsByResult.get(RESTART) + " cannot reload it, so the server restarts");
+        }
+        if (versionsByResult.containsKey(RELOAD)) {
+            return Verdict.reload(versionsByResult.get(RELOAD) + " can reload it");
+        }
+        return Verdict.restart("whether " + Objects.requireNonNull(version) + " can reload it is not known");
+    }
+
+    /** Returns whether a column is for the version itself or, if that was not measured, for one of its neighbours. */
+    private boolean isRelevant(int column, @Nullable ServerVersion version) {
+        if (version == null) {
             return true;
         }
-        int order = releases.get(column).compareTo(release);
-        if (order == 0) {
-            return true;
+        if (versions.contains(version)) {
+            return versions.get(column).equals(version);
         }
-        if (releases.contains(release)) {
-            return false;
-        }
-        int next = column + (order < 0 ? 1 : -1);
-        return next < 0 || next >= releases.size() || releases.get(next).compareTo(release) * order < 0;
+        int firstNewerColumn =
+                (int) versions.stream().filter(v -> v.compareTo(version) < 0).count();
+        return column == firstNewerColumn - 1 || column == firstNewerColumn;
     }
 }

@@ -6,33 +6,51 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The facts in which releases of nats-server differ: the statement, what was seen on which releases, the tests on real
- * servers that rely on it, and the versions for which it is true. Outside this package nothing compares versions.
+ * The behaviours in which nats-server versions differ. Code outside this package asks for a fact instead of comparing
+ * versions. Each constant has an entry in {@code facts.txt} with its versions, its statement, the evidence, and the
+ * tests on real servers that rely on it.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the lists are copies that cannot be changed
 public enum ServerFact {
+    /** The behaviour of servers after the loss of a site is known. */
     SUPPORTED,
 
     // Elections
+    /** The vote of a server with an empty log counts only when as many servers vote as the group has members. */
     EMPTY_VOTES_NEED_ALL_MEMBERS,
+    /** The vote of a server that the group does not know is ignored. */
     UNKNOWN_VOTES_IGNORED,
+    /** META.RESCUE lowers the quorum of the meta group, for 5 minutes at most. */
     META_RESCUE,
 
     // Members
+    /** The name of a removed server is admitted again 5 minutes after the removal. */
     REMOVED_NAMES_EXPIRE,
 
     // Streams
+    /** An update of a stream without a quorum is not answered. */
     UPDATES_NEED_QUORUM,
+    /** A server that joins takes a missing replica of a stream only if it has the tags of the stream. */
     MISSING_REPLICAS_REFILLED,
+    /** STREAM.PEER.REMOVE that finds no other server (503/10075) leaves the replicas as they are. */
     FAILED_REMAP_CHANGES_NOTHING,
+    /** STREAM.PEER.REMOVE takes a peer id. */
     STREAM_PEER_REMOVED_BY_ID,
+    /** A stream takes all messages of its source once more when the source is restored. */
     RESTORED_SOURCES_TAKEN_AGAIN,
+    /** The archive of a stream holds messages instead of the files of its store, and streams in memory have one too. */
     ARCHIVES_BY_MESSAGE,
+    /** A stream takes 1,000 consumers unless it or its servers set another limit. */
     CONSUMERS_LIMITED,
+    /** The retention of a stream can change from limits to interest, and back. */
     RETENTION_CHANGES,
+    /** A mirror becomes an ordinary stream when an update leaves out its origin. */
     MIRRORS_PROMOTED,
+    /** The max_consumers of a stream can change. */
     CONSUMER_LIMIT_CHANGES,
+    /** The republish of a stream can change. */
     REPUBLISH_CHANGES,
+    /** A request to JetStream with an unknown field is refused. */
     UNKNOWN_FIELDS_REFUSED,
 
     // Levels of the JetStream API
@@ -42,28 +60,46 @@ public enum ServerFact {
     API_LEVEL_4,
     API_LEVEL_5,
 
-    // Releases side by side
+    // Mixed versions
+    /** A server replicates ranges of deleted messages as one entry. */
     DELETED_RANGES_REPLICATED,
+    /** A server understands the entry for a range of deleted messages. */
     DELETED_RANGES_UNDERSTOOD,
+    /** A mirror, or a stream with sources, goes on copying when it gets its second replica. */
     COPYING_SURVIVES_GROWTH,
+    /** A stream with sources copies every message although it is scaled to one replica meanwhile. */
     COPYING_SURVIVES_SHRINKING,
+    /** A change of the replicas of a stream is first noted as desired, and then applied step by step. */
     GROUP_CHANGES_DESIRED,
+    /** A server that leads a stream leaves a change to the servers that apply it step by step. */
     DESIRED_GROUPS_RESPECTED,
 
     // Requests to servers
+    /** A request for a leader to step down can name its successor. */
     STEP_DOWN_NAMES_SUCCESSOR,
+    /** The server reports a digest of its running configuration. */
     CONFIG_DIGEST,
+    /** A request in the system account makes a server reload its configuration. */
     RELOAD_BY_REQUEST,
 
     // Configuration
+    /** A server whose accounts have users refuses leaf nodes without credentials. */
     LEAF_NODES_LOG_IN,
+    /** The remote of a leaf node can log in with an nkey. */
     LEAF_REMOTE_NKEY,
+    /** no_auth_user can be the nkey of a user. */
     NO_AUTH_USER_NKEY,
+    /** A mapping can leave tokens out, and the weights of each cluster are added up by themselves. */
     MAPPINGS_PER_CLUSTER,
+    /** sync_interval can be set, and its default is 2 minutes instead of 1. */
     SYNC_INTERVAL,
+    /** A listener can begin with the TLS handshake. */
     HANDSHAKE_FIRST,
+    /** A placement can exclude servers by a tag that begins with an exclamation mark. */
     EXCLUDING_TAGS,
+    /** A subscription with wildcards is refused unless the allow list covers all of it. */
     WILDCARD_SUBSCRIPTIONS_COVERED,
+    /** Streams have compression, first_seq, subject_transform and metadata. */
     STREAM_SETTINGS_OF_2_10;
 
     private final String statement;
@@ -71,7 +107,10 @@ public enum ServerFact {
     private final List<String> tests;
     private final List<VersionRange> ranges;
 
-    /** Reads the entry of the table that begins with the name. */
+    /**
+     * Parses the entry that starts with the constant's name. Its lines are "NAME: ranges", the statement, any number of
+     * lines of evidence, and optionally "Tests: names".
+     */
     ServerFact() {
         String entry = Table.TEXT.substring(Table.TEXT.indexOf("\n" + name() + ": ") + 1);
         List<String> lines = entry.split("\n\n", 2)[0].lines().toList();
@@ -82,41 +121,41 @@ public enum ServerFact {
         statement = lines.get(1);
         seen = String.join(" ", lines.subList(2, lines.size() - (tests.isEmpty() ? 0 : 1)));
         ranges = Stream.of(lines.get(0).substring(name().length() + 2).split(", ", -1))
-                .map(VersionRange::of)
+                .map(VersionRange::parse)
                 .toList();
     }
 
+    /** Holds the constants, because an enum's constructor cannot read the enum's own static fields. */
     private static final class Table {
         static final String TEXT = PackagedText.of("release/facts.txt");
         static final String TESTS = "Tests: ";
     }
 
-    /** Returns whether the fact is true for this version. */
     public boolean isTrueFor(ServerVersion version) {
         return ranges.stream().anyMatch(r -> r.contains(version));
     }
 
-    /** The first version for which the fact is true. */
+    /** Returns the first version for which the fact is true. */
     public ServerVersion since() {
         return ranges.get(0).from();
     }
 
-    /** The fact as a sentence without a full stop. */
+    /** Returns the fact as a sentence without a full stop. */
     public String statement() {
         return statement;
     }
 
-    /** The observations, with their versions. */
+    /** Returns what was measured or read in the source code, and on which versions. */
     public String seen() {
         return seen;
     }
 
-    /** Names of the tests on real servers that rely on the fact; none where it was only measured or read. */
+    /** Returns the names of the tests on real servers that rely on the fact, if any. */
     public List<String> tests() {
         return tests;
     }
 
-    /** The versions for which the fact is true, in their order. */
+    /** Returns the versions for which the fact is true, in ascending order. */
     public List<VersionRange> ranges() {
         return ranges;
     }

@@ -8,20 +8,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ways to give a meta group its quorum back after members are lost, and on which nats-server version each works, as
- * follows from the facts about elections in {@link ServerFact}.
+ * The techniques that restore the meta group's quorum after members are lost. Which of them work depends on the
+ * nats-server version, through the election rules in {@link ServerFact}.
  */
 public enum Technique {
-    /** Empty servers with new names, as many as votes are missing. */
+    /** Starts empty servers with new names, just enough to supply the missing votes. */
     @JsonProperty("arbiter")
     ARBITER("arbiter"),
-    /** Empty servers with new names, one for each lost server, all up together. */
+    /** Starts one empty server with a new name for each lost server, all at the same time. */
     @JsonProperty("new_servers")
     NEW_SERVERS("new servers"),
-    /** Empty servers with the names of the lost ones. */
+    /** Starts empty servers under the names of the lost ones. */
     @JsonProperty("stand_ins")
     STAND_INS("stand-ins"),
-    /** The servers are told to make do with a smaller quorum for five minutes; no new server. */
+    /** Lowers the quorum for five minutes with META.RESCUE, and needs no additional server. */
     @JsonProperty("rescue")
     RESCUE("rescue");
 
@@ -31,65 +31,65 @@ public enum Technique {
         this.title = title;
     }
 
-    /** The name that messages use. */
+    /** Returns the name for use in messages. */
     public String title() {
         return title;
     }
 
-    /** The word for it on the command line. */
+    /** Returns the name for use on the command line. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The technique that a topology names; null if the plan decides. */
+    /** Returns the technique that a topology declares, or null if the planner is to choose. */
     public static @Nullable Technique of(Recovery recovery) {
         return recovery == Recovery.AUTO ? null : valueOf(recovery.name());
     }
 
-    /** Returns whether the technique works on this version. */
-    public boolean worksOn(ServerVersion v) {
+    /** Returns whether the technique restores the quorum on this version. */
+    public boolean worksOn(ServerVersion version) {
         return switch (this) {
-            case ARBITER -> !ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(v);
-            case NEW_SERVERS -> !ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(v);
-            case STAND_INS -> ServerFact.SUPPORTED.isTrueFor(v);
-            case RESCUE -> ServerFact.META_RESCUE.isTrueFor(v);
+            case ARBITER -> !ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(version);
+            case NEW_SERVERS -> !ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(version);
+            case STAND_INS -> ServerFact.SUPPORTED.isTrueFor(version);
+            case RESCUE -> ServerFact.META_RESCUE.isTrueFor(version);
         };
     }
 
     /**
-     * How many further servers the technique takes.
+     * Returns how many additional servers the technique needs.
      *
-     * @param members size of the meta group before the loss
-     * @param alive members that are left
+     * @param members the size of the meta group before the loss
+     * @param alive the number of surviving members
      */
-    public int serversNeeded(ServerVersion v, int members, int alive) {
+    public int serversNeeded(ServerVersion version, int members, int alive) {
         int missingVotes = Math.max(0, Quorum.of(members) - alive);
         int lost = members - alive;
         return switch (this) {
-            case ARBITER -> joining(members, alive);
+            case ARBITER -> arbitersNeeded(members, alive);
             case NEW_SERVERS -> lost;
-            case STAND_INS -> ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(v) ? lost : missingVotes;
+            case STAND_INS -> ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(version) ? lost : missingVotes;
             case RESCUE -> 0;
         };
     }
 
     /**
-     * Servers with new names become members themselves, so that the group needs more votes once they are in: with 3 of 6
-     * alive one is enough (4 of 7), with 2 of 5 it takes two (4 of 7).
+     * Arbiters join the group, which raises its quorum. With 3 of 6 members alive, one arbiter is enough (4 of 7); with
+     * 2 of 5, two are needed (4 of 7).
      */
-    private static int joining(int members, int alive) {
-        int more = 0;
-        while (alive + more < Quorum.of(members + more)) {
-            more++;
+    private static int arbitersNeeded(int members, int alive) {
+        int arbiters = 0;
+        while (alive + arbiters < Quorum.of(members + arbiters)) {
+            arbiters++;
         }
-        return more;
+        return arbiters;
     }
 
-    /** The technique that this version calls for when everything is at hand: the fewest new servers, no data at risk. */
-    public static Technique bestOn(ServerVersion v) {
+    /** Returns the preferred technique for a version: the one that needs the fewest servers and risks no data. */
+    public static Technique bestOn(ServerVersion version) {
         return Stream.of(RESCUE, ARBITER, NEW_SERVERS)
-                .filter(t -> t.worksOn(v))
+                .filter(t -> t.worksOn(version))
                 .findFirst()
                 .orElse(STAND_INS);
     }

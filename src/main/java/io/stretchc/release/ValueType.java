@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The type of value that nats-server accepts for a setting, from the table in {@code values.txt}. */
+/** The type of value that nats-server accepts for a setting, as listed in {@code values.txt}. */
 public enum ValueType {
     BOOLEAN("`true` or `false`, without quotes"),
     INTEGER("a whole number, or a size such as `4KB`, without quotes or spaces"),
@@ -19,7 +19,7 @@ public enum ValueType {
 
     private static final String WHOLE_NUMBER = "-?\\d+";
     private static final String GO_DURATION = "[-+]?(0|((\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)){1,8})";
-    private static final Map<String, ValueType> TABLE = table();
+    private static final Map<String, ValueType> TABLE = readTable();
 
     private final String description;
 
@@ -27,17 +27,17 @@ public enum ValueType {
         this.description = description;
     }
 
-    /** The type of a setting, whose name is in lower case; empty if the table does not have it. */
+    /** Returns the type of a setting, if it is listed. The name must be in lower case. */
     public static Optional<ValueType> of(String block, String name) {
         return Optional.ofNullable(TABLE.get(block + "." + KnownSettings.usual(block, name)));
     }
 
-    /** What to write, for a message. */
+    /** Describes the accepted values, for use in a message. */
     public String description() {
         return description;
     }
 
-    /** Returns whether nats-server can accept a value. Only the server knows the value of a variable. */
+    /** Returns whether nats-server may accept a value. A variable passes, since only the server knows its value. */
     public boolean accepts(Setting value) {
         return value instanceof Setting.Variable
                 || switch (this) {
@@ -51,15 +51,15 @@ public enum ValueType {
                 };
     }
 
-    private static boolean isLiteral(Setting value, String form) {
-        return value instanceof Setting.Literal literal && literal.value().matches(form);
+    private static boolean isLiteral(Setting value, String pattern) {
+        return value instanceof Setting.Literal literal && literal.value().matches(pattern);
     }
 
-    private static boolean isText(Setting value, String form) {
-        return value instanceof Setting.Text text && text.value().matches(form);
+    private static boolean isText(Setting value, String pattern) {
+        return value instanceof Setting.Text text && text.value().matches(pattern);
     }
 
-    private static Map<String, ValueType> table() {
+    private static Map<String, ValueType> readTable() {
         var table = new TreeMap<String, ValueType>();
         for (String line : PackagedText.table("release/values.txt").lines().toList()) {
             List<String> words = List.of(line.split(" ", -1));

@@ -4,14 +4,14 @@ import io.stretchc.language.topology.ServerVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive versions.
+ * A range of nats-server versions.
  *
- * @param from the first version
- * @param before the first version after the range; null if the range has no end
+ * @param from the first version, inclusive
+ * @param before the end, exclusive; null if the range is open
  */
 public record VersionRange(ServerVersion from, @Nullable ServerVersion before) {
-    /** Reads {@code 2.12.14} or {@code 2.12.14 to 2.14.0}. */
-    static VersionRange of(String text) {
+    /** Parses {@code 2.12.14}, which is an open range, or {@code 2.12.14 to 2.14.0}. */
+    static VersionRange parse(String text) {
         String[] ends = text.split(" to ", -1);
         return new VersionRange(version(ends[0]), ends.length == 1 ? null : version(ends[1]));
     }

@@ -1,3 +1,6 @@
-/** Releases of nats-server, the facts in which they differ, Raft arithmetic, and which recovery technique works on which release. */
+/**
+ * Version-specific knowledge about nats-server: its releases, their settings and differences in behaviour, quorum
+ * arithmetic, and which recovery techniques and upgrades work on each.
+ */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.release;

@@ -20,13 +20,13 @@ class KnownSettingsTest {
         "jetstream, nonsense, 2.15.3, false",
         "jetstream, nonsense, 2.99.0, true",
     })
-    void aReleaseHasItsSettings(String block, String name, String release, boolean has) {
+    void settingExistsFromTheVersionThatIntroducedIt(String block, String name, String release, boolean has) {
         assertThat(KnownSettings.has(block, name, version(release))).isEqualTo(has);
     }
 
     @ParameterizedTest
     @CsvSource({"write_timeout, 2.12.1, 2.12.2", "write_timeout, 2.10.27, 2.11.11", "proxies, 2.11.17, 2.12.0"})
-    void theFirstReleaseIsThatOfTheMinorVersionOrOfAll(String name, String release, String since) {
+    void firstVersionOfASettingPrefersTheSameMinorVersion(String name, String release, String since) {
         assertThat(KnownSettings.since(KnownSettings.TOP, name, version(release)))
                 .contains(version(since));
     }

@@ -15,12 +15,12 @@ class QuorumTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9})
-    void oneVoteLessWouldLetTwoLeadersBeElected(int members) {
+    void oneVoteBelowQuorumWouldAllowTwoLeaders(int members) {
         assertThat(2 * (Quorum.of(members) - 1)).isLessThanOrEqualTo(members);
     }
 
     @Test
-    void anEvenMemberAddsNothingToWhatIsSurvived() {
+    void evenGroupSizeAddsNoFaultTolerance() {
         for (int odd = 1; odd < 9; odd += 2) {
             assertThat(Quorum.margin(odd + 1)).isEqualTo(Quorum.margin(odd)).isEqualTo(odd / 2);
         }

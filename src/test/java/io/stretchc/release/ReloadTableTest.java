@@ -33,17 +33,16 @@ class ReloadTableTest {
         "tags, raised, 2.12.15, true, 2.12.15 can reload it",
         "other, changed, 2.12.15, false, whether a reload is enough is not known"
     })
-    void aReleaseIsJudgedByItselfOrByTheMeasuredOnesBesideIt(
+    void reloadVerdictUsesTheVersionOrItsMeasuredNeighbours(
             String setting, String change, String release, boolean reloads, String basis) {
         assertThat(verdict(setting, change, release)).isEqualTo(new ReloadTable.Verdict(reloads, basis));
     }
 
     @Test
-    void withoutAReleaseAllMustAgree() {
+    void reloadOnAnUnknownVersionNeedsAllVersionsToAgree() {
         assertThat(verdict("tags", "changed", null).reloads()).isTrue();
         assertThat(verdict("max", "raised", null))
-                .isEqualTo(
-                        new ReloadTable.Verdict(false, "2.9.10 and 2.10.27 cannot reload it, so the server restarts"));
+                .isEqualTo(ReloadTable.Verdict.restart("2.9.10 and 2.10.27 cannot reload it, so the server restarts"));
     }
 
     private static ReloadTable.Verdict verdict(String setting, String change, @Nullable String release) {

@@ -66,7 +66,7 @@ class ServerFactTest {
         """;
 
     @Test
-    void everyFactChangesWhereTheTableSaysAndNowhereElse() {
+    void everyFactChangesOnlyAtItsListedVersions() {
         List<ServerVersion> versions = Stream.iterate(0, minor -> minor + 1)
                 .limit(20)
                 .flatMap(minor -> Stream.iterate(0, patch -> patch + 1)
@@ -91,7 +91,7 @@ class ServerFactTest {
     /** A version that nobody knows yet must behave like the release that it is treated as. */
     @ParameterizedTest
     @EnumSource
-    void laterVersionsAreTreatedAsTheNewestKnownReleaseBeforeThem(ServerFact fact) {
+    void futureVersionHasTheFactsOfTheNewestKnownBeforeIt(ServerFact fact) {
         for (ServerVersion newest : KnownReleases.newestOfEach()) {
             for (int patch = newest.patch() + 1; patch < newest.patch() + 50; patch++) {
                 var later = new ServerVersion(newest.major(), newest.minor(), patch);
@@ -107,7 +107,7 @@ class ServerFactTest {
 
     @ParameterizedTest
     @EnumSource
-    void theEvidenceNamesReleasesAndOneOnWhichTheFactIsTrue(ServerFact fact) {
+    void evidenceNamesPublishedVersionsAndOneWhereTheFactIsTrue(ServerFact fact) {
         List<ServerVersion> named = VERSION.matcher(fact.seen())
                 .results()
                 .map(MatchResult::group)
@@ -119,12 +119,12 @@ class ServerFactTest {
 
     @ParameterizedTest
     @EnumSource
-    void theTestsThatAreNamedAreThere(ServerFact fact) {
+    void testsNamedByAFactExist(ServerFact fact) {
         assertThat(fact.tests()).allMatch(t -> Files.exists(Path.of("src/test/java/io/stretchc/real", t + ".java")));
     }
 
     @Test
-    void rangesOfOneFactAreInOrderAndApart() {
+    void rangesOfAFactAreOrderedAndDisjoint() {
         assertThat(Arrays.stream(ServerFact.values()).map(ServerFact::ranges)).allSatisfy(ranges -> {
             for (int i = 1; i < ranges.size(); i++) {
                 assertThat(ranges.get(i - 1).before()).isLessThan(ranges.get(i).from());

@@ -51,8 +51,8 @@ class TechniqueTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17"})
-    void upTo211EveryEmptyVoterCountsSoTheMissingVotesAreEnough(String version) {
-        everyLoss((members, alive) -> {
+    void upTo211EmptyServersNeedOnlySupplyTheMissingVotes(String version) {
+        forEveryLoss((members, alive) -> {
             int missing = Math.max(0, Quorum.of(members) - alive);
             int arbiters = ARBITER.serversNeeded(version(version), members, alive);
             // the new servers become members, and the resulting group has a quorum of its own
@@ -68,8 +68,8 @@ class TechniqueTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.0", "2.12.15", "2.14.5", "2.15.1"})
-    void from212EmptyVotersCountOnlyWhenTheGroupIsWhole(String version) {
-        everyLoss((members, alive) -> {
+    void from212EveryLostMemberNeedsAnEmptyServer(String version) {
+        forEveryLoss((members, alive) -> {
             assertThat(STAND_INS.serversNeeded(version(version), members, alive) + alive)
                     .isEqualTo(members);
             assertThat(NEW_SERVERS.serversNeeded(version(version), members, alive) + alive)
@@ -78,28 +78,28 @@ class TechniqueTest {
     }
 
     @Test
-    void rescueTakesNoFurtherServer() {
-        everyLoss((members, alive) -> assertThat(RESCUE.serversNeeded(version("2.15.0"), members, alive))
+    void rescueNeedsNoAdditionalServer() {
+        forEveryLoss((members, alive) -> assertThat(RESCUE.serversNeeded(version("2.15.0"), members, alive))
                 .isZero());
     }
 
     @Test
-    void whereAQuorumIsLeftNoArbiterIsNeeded() {
-        everyLoss((members, alive) -> {
+    void arbitersAreNeededOnlyAfterQuorumIsLost() {
+        forEveryLoss((members, alive) -> {
             boolean quorate = alive >= Quorum.of(members);
             assertThat(ARBITER.serversNeeded(version("2.10.27"), members, alive) == 0)
                     .isEqualTo(quorate);
         });
     }
 
-    private interface Loss {
-        void of(int members, int alive);
+    private interface LossAssertion {
+        void check(int members, int alive);
     }
 
-    private static void everyLoss(Loss loss) {
+    private static void forEveryLoss(LossAssertion loss) {
         for (int members = 1; members <= 9; members++) {
             for (int alive = 0; alive <= members; alive++) {
-                loss.of(members, alive);
+                loss.check(members, alive);
             }
         }
     }

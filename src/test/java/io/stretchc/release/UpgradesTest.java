@@ -19,7 +19,7 @@ class UpgradesTest {
         "2.10.27, 2.12.15, true",
         "2.15.1, 2.15.3, true"
     })
-    void releasesSideBySide(String one, String other, boolean together) {
+    void versionCompatibilityIsSymmetricAndAsMeasured(String one, String other, boolean together) {
         assertThat(Upgrades.runTogether(version(one), version(other))).isEqualTo(together);
         assertThat(Upgrades.runTogether(version(other), version(one))).isEqualTo(together);
     }
@@ -31,7 +31,7 @@ class UpgradesTest {
         "2.14.10, 2.15.3, 2.15.3",
         "2.9.10, 2.12.15, 2.12.15"
     })
-    void thePathOfReleases(String from, String to, String path) {
+    void upgradePathHasAnIntermediateVersionOnlyIfNeeded(String from, String to, String path) {
         List<String> releases = Upgrades.path(version(from), version(to)).stream()
                 .map(ServerVersion::toString)
                 .toList();

@@ -5,9 +5,9 @@ import static io.stretchc.language.diag.Severity.HINT;
 import static io.stretchc.language.diag.Severity.WARNING;
 
 /**
- * Every kind of finding. Two letters name the concern: {@code YM} YAML, {@code SC} schema, {@code TP} topology, {@code
- * AC} access, {@code NW} network, {@code QM} quorum, {@code PL} placement, {@code ST} streams, {@code DU} durability,
- * {@code FS} files. {@code stretchc explain} prints the page of the same name in {@code src/docs/codes}.
+ * The kinds of diagnostics. The two letters name the area: {@code YM} YAML, {@code SC} schema, {@code TP} topology,
+ * {@code AC} access, {@code NW} network, {@code QM} quorum, {@code PL} placement, {@code ST} streams, {@code DU}
+ * durability, {@code FS} files. Each code has a page in {@code src/docs/codes}, which {@code stretchc explain} prints.
  */
 public enum Code {
     YM101(ERROR, "The YAML cannot be read"),
@@ -105,12 +105,11 @@ public enum Code {
         this.title = title;
     }
 
-    /** The severity of findings of this kind. */
     public Severity severity() {
         return severity;
     }
 
-    /** The kind of finding in a few words, the same for every occurrence. */
+    /** Returns a short description that is the same for every occurrence. */
     public String title() {
         return title;
     }

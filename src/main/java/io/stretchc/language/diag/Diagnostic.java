@@ -2,20 +2,28 @@ package io.stretchc.language.diag;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One finding about an input: the fact, in one sentence with its numbers, and the way to fix it. The order of
- * diagnostics is total: by file, position, code, then text.
+ * One finding about an input file. Diagnostics are ordered by file, position, code and text.
+ *
+ * @param message what is wrong, in one sentence
+ * @param fix what the user should do about it
  */
 public record Diagnostic(
         Code code, Severity severity, String file, Span span, String message, String fix, List<Related> related)
         implements Comparable<Diagnostic> {
+    private static final Comparator<Diagnostic> ORDER = Comparator.comparing(Diagnostic::file)
+            .thenComparing(Diagnostic::span)
+            .thenComparing(Diagnostic::code)
+            .thenComparing(Diagnostic::message)
+            .thenComparing(Diagnostic::fix);
     /**
-     * A finding with the severity of its code.
+     * Creates a diagnostic with the severity of its code.
      *
-     * @param text the fact, an empty line, and the way to fix it, with places for values as in {@link Messages#text}
+     * @param text a template for {@link Messages#text}: the message, an empty line, and the fix
      */
     @FormatMethod
     public static Diagnostic of(
@@ -29,15 +37,11 @@ public record Diagnostic(
         return new Diagnostic(code, code.severity(), file, span, parts[0], parts[1], related);
     }
 
-    /** Another place that is part of the finding, such as the first of two equal names. */
+    /** Another location that is part of the diagnostic, such as the first of two equal names. */
     public record Related(String file, Span span, String message) {}
 
     @Override
     public int compareTo(Diagnostic other) {
-        int order = file.compareTo(other.file);
-        order = order != 0 ? order : span.compareTo(other.span);
-        order = order != 0 ? order : code.compareTo(other.code);
-        order = order != 0 ? order : message.compareTo(other.message);
-        return order != 0 ? order : fix.compareTo(other.fix);
+        return ORDER.compare(this, other);
     }
 }

@@ -7,51 +7,51 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from the root of a document to one of its values: keys and indices. Rules name a value by its path, and
- * the document finds its position, so the model itself holds no positions.
+ * The keys and indices that lead from the root of a document to one of its values. Rules refer to values by path, and
+ * the document resolves a path to a position, so the model needs no positions.
+ *
+ * @param pointsAtKey whether the path points at the key of the entry instead of its value
  */
-public record Path(@Nullable Path parent, String segment, boolean ofKey) {
-    /** The document itself. */
-    public static final Path ROOT = new Path(null, "", false);
+public record Path(@Nullable Path parent, String segment, boolean pointsAtKey) {
+    public static final Path ROOT = new Path(null, "", /* pointsAtKey= */ false);
 
-    /** The value under a key of this mapping. */
     public Path child(String key) {
-        return new Path(this, key, false);
+        return new Path(this, key, /* pointsAtKey= */ false);
     }
 
-    /** The value at this index, counted from 0, of this sequence. */
+    /** Returns the path of a list item, counted from 0. */
     public Path at(int index) {
-        return new Path(this, Integer.toString(index), false);
+        return new Path(this, Integer.toString(index), /* pointsAtKey= */ false);
     }
 
-    /** Visits the entries of the list at this path, each with its own path. */
-    public <T> void each(List<T> entries, BiConsumer<T, Path> visitor) {
-        for (int i = 0; i < entries.size(); i++) {
-            visitor.accept(entries.get(i), at(i));
+    /** Visits the items of the list at this path, each with its own path. */
+    public <T> void each(List<T> items, BiConsumer<T, Path> visitor) {
+        for (int i = 0; i < items.size(); i++) {
+            visitor.accept(items.get(i), at(i));
         }
     }
 
-    /** The key of this value instead of the value: the place to point at when the key itself is wrong. */
+    /** Returns a path that points at the key instead of the value, for reporting a wrong key. */
     public Path key() {
-        return new Path(parent, segment, true);
+        return new Path(parent, segment, /* pointsAtKey= */ true);
     }
 
-    /** The segments from the root down. */
+    /** Returns the segments, starting at the root. */
     public List<String> segments() {
-        var result = new ArrayList<String>();
-        for (Path p = this; p.parent != null; p = p.parent) {
-            result.add(p.segment);
+        var segments = new ArrayList<String>();
+        for (Path path = this; path.parent != null; path = path.parent) {
+            segments.add(path.segment);
         }
-        Collections.reverse(result);
-        return result;
+        Collections.reverse(segments);
+        return segments;
     }
 
-    /** The path as a JSON pointer (RFC 6901). */
+    /** Formats the path as a JSON pointer (RFC 6901). */
     @Override
     public String toString() {
         var text = new StringBuilder();
-        for (String s : segments()) {
-            text.append('/').append(s.replace("~", "~0").replace("/", "~1"));
+        for (String name : segments()) {
+            text.append('/').append(name.replace("~", "~0").replace("/", "~1"));
         }
         return text.toString();
     }

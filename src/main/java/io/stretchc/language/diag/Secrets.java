@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 /** Recognizes values that must not be shown: nkey seeds, private keys, and credentials in URLs. */
 public final class Secrets {
     private static final int MAX_KEY_LENGTH = 63;
-    private static final Pattern SEED = Pattern.compile("S[UAOCNX][A-Z2-7]{56}");
-    private static final Pattern PUBLIC_KEY = Pattern.compile("[A-RT-Z][A-Z2-7]{55}");
+    private static final Pattern NKEY_SEED = Pattern.compile("S[UAOCNX][A-Z2-7]{56}");
+    private static final Pattern PUBLIC_NKEY = Pattern.compile("[A-RT-Z][A-Z2-7]{55}");
 
-    private static final Pattern CREDENTIALS = Pattern.compile("://[^/@\\s]++@");
-    private static final Pattern NAMED = Pattern.compile(
+    private static final Pattern URL_WITH_CREDENTIALS = Pattern.compile("://[^/@\\s]++@");
+    private static final Pattern SECRET_KEY_NAME = Pattern.compile(
             "(.*_)?(password|passwd|pass|token|secret|seed|credential)s?|(prev_)?((encryption_)?key|ek)");
 
     private Secrets() {}
@@ -18,15 +18,15 @@ public final class Secrets {
     /** Returns whether the text contains a PEM block, an nkey seed, or a URL with credentials. */
     public static boolean looksSecret(String text) {
         return text.contains("-----BEGIN")
-                || SEED.matcher(text).find()
-                || CREDENTIALS.matcher(text).find();
+                || NKEY_SEED.matcher(text).find()
+                || URL_WITH_CREDENTIALS.matcher(text).find();
     }
 
     /** Returns whether a value is public even if its key suggests a secret: a public nkey, or a credentials file. */
     public static boolean plainlyPublic(String key, String text) {
-        boolean path =
+        boolean isCredentialsFile =
                 key.toLowerCase(Locale.ROOT).startsWith("cred") && (text.contains("/") || text.endsWith(".creds"));
-        return path || PUBLIC_KEY.matcher(text).matches();
+        return isCredentialsFile || PUBLIC_NKEY.matcher(text).matches();
     }
 
     /** Returns whether a key with this name usually holds a secret. */
@@ -34,6 +34,6 @@ public final class Secrets {
         String name = key.toLowerCase(Locale.ROOT);
         return key.length() <= MAX_KEY_LENGTH
                 && !name.startsWith("max_")
-                && NAMED.matcher(name).matches();
+                && SECRET_KEY_NAME.matcher(name).matches();
     }
 }

@@ -2,7 +2,7 @@ package io.stretchc.language.diag;
 
 import java.util.Locale;
 
-/** How serious a finding is: an error makes the topology unusable, a warning is a risk, a hint is advice. */
+/** How serious a diagnostic is: an error makes the topology unusable, a warning is a risk, and a hint is advice. */
 public enum Severity {
     ERROR,
     WARNING,

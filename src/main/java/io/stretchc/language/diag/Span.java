@@ -11,10 +11,10 @@ public record Span(
         @JsonProperty("end_line") int endLine,
         @JsonProperty("end_column") int endColumn)
         implements Comparable<Span> {
-    /** The position of a finding about the file as a whole. */
+    /** The position of a diagnostic about the entire file. */
     public static final Span START = new Span(1, 1, 1, 1);
 
-    /** The smallest span that contains both. */
+    /** Returns the span from the start of this one to the end of the other. */
     public Span to(Span other) {
         return new Span(line, column, other.endLine, other.endColumn);
     }

@@ -1,16 +1,17 @@
 package io.stretchc.language.diag;
 
-/** Something that cannot be done, through no bug of stretchc. The message is a sentence for the operator, without secrets. */
+/**
+ * An expected failure, as opposed to a bug in stretchc. The message is shown to the operator without a stack trace. It
+ * says what happened and what to do, and contains no secrets.
+ */
 public class StretchcException extends Exception {
     private final Kind kind;
 
-    /** Creates a fault; the message also says what to do about it. */
     public StretchcException(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
 
-    /** The kind of the fault, which decides about the exit code. */
     public final Kind kind() {
         return kind;
     }
@@ -20,17 +21,17 @@ public class StretchcException extends Exception {
         return String.valueOf(super.getMessage());
     }
 
-    /** The kinds of faults. Each has the name of its exit code. */
+    /** The kinds of failures. Each determines the exit code of the same name. */
     public enum Kind {
-        /** A file is not what it should be. */
+        /** An input file is invalid. */
         INVALID,
-        /** What was named does not exist or is ambiguous. */
+        /** An argument names something that does not exist or is ambiguous. */
         USAGE,
-        /** It would do harm, or things are not as they must be for it. */
+        /** The operation would be unsafe, or its preconditions are not met. */
         REFUSED,
-        /** Stopped part-way; another run continues it. */
+        /** The operation stopped part-way, and another run can resume it. */
         STOPPED,
-        /** The cluster or the machine does not answer, or does not permit it. */
+        /** The cluster or host is unreachable, or denies access. */
         UNREACHABLE
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What is wrong, and how to fix it: findings about an input, which are values, and the faults with which everything else ends
- * that cannot be done.
+ * Reports problems: diagnostics about input files, with their codes and positions, and the base class of the exceptions
+ * that are shown to the operator.
  */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.language.diag;

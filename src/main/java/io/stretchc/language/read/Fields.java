@@ -54,7 +54,7 @@ record Fields(@Nullable SourceNode node) {
 
     @Nullable
     String getString(String key) {
-        if (!(get(key) instanceof Scalar scalar) || !scalar.readable()) {
+        if (!(get(key) instanceof Scalar scalar) || !scalar.isWithinLengthLimit()) {
             return null;
         }
         boolean isOmitted = scalar.plain() && scalar.text().isEmpty();
@@ -130,7 +130,7 @@ record Fields(@Nullable SourceNode node) {
     /** Reads a list of strings. An item of another type is read as empty, so that indices still match the file. */
     List<String> getStrings(String key) {
         return items(key).stream()
-                .map(item -> item instanceof Scalar scalar && scalar.readable() ? scalar.text() : "")
+                .map(item -> item instanceof Scalar scalar && scalar.isWithinLengthLimit() ? scalar.text() : "")
                 .toList();
     }
 
@@ -159,6 +159,6 @@ record Fields(@Nullable SourceNode node) {
     }
 
     private String numberText(String key) {
-        return get(key) instanceof Scalar scalar && scalar.readable() ? scalar.numberText() : "";
+        return get(key) instanceof Scalar scalar && scalar.isWithinLengthLimit() ? scalar.numberText() : "";
     }
 }

@@ -11,54 +11,61 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Presents source trees as JSON. */
+/** Converts YAML source trees to Jackson trees. */
 public final class JsonView {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final int LONGEST_NUMBER = 40;
+    private static final int MAX_NUMBER_LENGTH = 40;
 
     private JsonView() {}
 
-    /** A tree in which a plain scalar is what it looks like. */
+    /** Converts a tree without a schema: each unquoted scalar has the type that it looks like. */
     public static JsonNode of(SourceNode root) {
-        return of(root, MissingNode.getInstance(), null);
+        return convert(root, MissingNode.getInstance(), null);
     }
 
     /**
-     * A tree for the JSON Schema validator. Where the schema takes text, a plain scalar is text whatever it looks like, so
-     * {@code 2.10} is checked against the pattern of a version and not taken for a number.
+     * Converts a tree for schema validation. Where the schema accepts a string, an unquoted scalar is a string whatever
+     * it looks like, so that {@code 2.10} is checked as a version and not as a number.
      */
-    static JsonNode of(SourceNode root, TopologySchema schema) {
-        return of(root, schema.at(""), schema);
+    static JsonNode forValidation(SourceNode root, TopologySchema schema) {
+        return convert(root, schema.at(""), schema);
     }
 
-    private static JsonNode of(SourceNode node, JsonNode wanted, @Nullable TopologySchema schema) {
+    private static JsonNode convert(SourceNode node, JsonNode expected, @Nullable TopologySchema schema) {
         if (node instanceof SourceNode.Mapping mapping) {
             ObjectNode object = JSON.objectNode();
-            for (SourceNode.Entry e : mapping.entries()) {
-                String key = e.key().text();
-                object.set(key, of(e.value(), schema == null ? wanted : schema.property(wanted, key), schema));
+            for (SourceNode.Entry entry : mapping.entries()) {
+                String key = entry.key().text();
+                object.set(
+                        key,
+                        convert(entry.value(), schema == null ? expected : schema.property(expected, key), schema));
             }
             return object;
         }
         if (node instanceof SourceNode.Sequence sequence) {
             ArrayNode array = JSON.arrayNode(sequence.items().size());
-            JsonNode items = schema == null ? wanted : schema.items(wanted);
-            sequence.items().forEach(i -> array.add(of(i, items, schema)));
+            JsonNode items = schema == null ? expected : schema.items(expected);
+            sequence.items().forEach(i -> array.add(convert(i, items, schema)));
             return array;
         }
-        var scalar = (SourceNode.Scalar) node;
-        String text = schema != null && schema.takesInteger(wanted) ? scalar.numberText() : scalar.text();
-        boolean asText = schema != null && (text.length() > LONGEST_NUMBER || schema.takesText(wanted));
+        return convertScalar((SourceNode.Scalar) node, expected, schema);
+    }
+
+    private static JsonNode convertScalar(
+            SourceNode.Scalar scalar, JsonNode expected, @Nullable TopologySchema schema) {
+        String text = schema != null && schema.acceptsInteger(expected) ? scalar.numberText() : scalar.text();
+        boolean isString = schema != null && (text.length() > MAX_NUMBER_LENGTH || schema.acceptsString(expected));
+        ScalarKind kind = isString && scalar.kind() != ScalarKind.NULL ? ScalarKind.TEXT : scalar.kind();
         try {
-            return switch (asText && scalar.kind() != ScalarKind.NULL ? ScalarKind.TEXT : scalar.kind()) {
+            return switch (kind) {
                 case NULL -> JSON.nullNode();
                 case BOOLEAN -> JSON.booleanNode(text.equals("true"));
                 case INTEGER -> JSON.numberNode(new BigInteger(text));
                 case DECIMAL -> JSON.numberNode(new BigDecimal(text));
                 case TEXT -> JSON.textNode(text);
             };
-        } catch (NumberFormatException e) {
-            return JSON.textNode(text); // the exponent is larger than a number can hold
+        } catch (NumberFormatException entry) {
+            return JSON.textNode(text); // the exponent is out of range
         }
     }
 }

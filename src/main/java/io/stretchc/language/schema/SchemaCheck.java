@@ -15,98 +15,104 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks a document against the topology's schema. Where text is expected, a plain scalar is text whatever it looks
- * like ({@code name: 2.10} is the name "2.10").
+ * Validates a document against the topology schema, and turns the violations into diagnostics. Where the schema expects
+ * a string, an unquoted scalar is one whatever it looks like: {@code name: 2.10} is the name "2.10".
  */
 public record SchemaCheck(TopologySchema schema) {
-    private static final int SHOWN = 200;
-    private static final List<String> FORMS = List.of("type", "const", "enum", "minLength", "pattern", "maxLength");
+    private static final int MAX_DIAGNOSTICS = 200;
+    /** Keywords that one value can violate together. Only the first of them in this order is reported. */
+    private static final List<String> FORM_KEYWORDS =
+            List.of("type", "const", "enum", "minLength", "pattern", "maxLength");
 
     /**
-     * The findings of the schema.
+     * The result of the validation.
      *
-     * @param broken paths whose values the reader must ignore
+     * @param broken the paths of the invalid values, including those for which no diagnostic is shown
      */
     public record Verdict(List<Diagnostic> diagnostics, List<Path> broken) {}
 
-    /** Checks a document. */
     public Verdict check(SourceDocument document) {
-        List<BrokenRule> errors = schema.broken(JsonView.of(document.root(), schema));
-        var found = new Diagnostics(document);
-        var broken = new ArrayList<Path>();
-        Map<Path, String> forms = forms(errors);
-        List<BrokenRule> told = errors.stream()
-                .filter(e -> !FORMS.contains(e.keyword()) || e.keyword().equals(forms.get(e.at())))
+        List<SchemaViolation> violations = schema.validate(JsonView.forValidation(document.root(), schema));
+        var diagnostics = new Diagnostics(document);
+        var invalidPaths = new ArrayList<Path>();
+        Map<Path, String> formKeywords = selectFormKeywords(violations);
+        List<SchemaViolation> reportable = violations.stream()
+                .filter(violation -> !FORM_KEYWORDS.contains(violation.keyword())
+                        || violation.keyword().equals(formKeywords.get(violation.path())))
                 .toList();
-        told.stream().limit(SHOWN).forEach(e -> report(e, found, broken));
-        told.stream().skip(SHOWN).forEach(e -> broken.add(e.at()));
-        return new Verdict(withRest(found.sorted(), told.size() - SHOWN), broken);
+        reportable.stream().limit(MAX_DIAGNOSTICS).forEach(violation -> report(violation, diagnostics, invalidPaths));
+        reportable.stream().skip(MAX_DIAGNOSTICS).forEach(violation -> invalidPaths.add(violation.path()));
+        return new Verdict(appendOmittedCount(diagnostics.sorted(), reportable.size() - MAX_DIAGNOSTICS), invalidPaths);
     }
 
-    /** Adds the number of findings that are not shown to the last one, so that nobody takes the list for complete. */
-    private static List<Diagnostic> withRest(List<Diagnostic> shown, int more) {
-        if (more <= 0 || shown.isEmpty()) {
+    /** Appends the number of omitted diagnostics to the last one, so that the list does not look complete. */
+    private static List<Diagnostic> appendOmittedCount(List<Diagnostic> shown, int omitted) {
+        if (omitted <= 0 || shown.isEmpty()) {
             return shown;
         }
         var all = new ArrayList<>(shown);
         Diagnostic last = all.remove(all.size() - 1);
-        String rest = last.fix() + " The schema has " + Messages.number(more)
+        String fix = last.fix() + " The schema has " + Messages.number(omitted)
                 + " more findings, which are not shown; run again after fixing these.";
         all.add(new Diagnostic(
-                last.code(), last.severity(), last.file(), last.span(), last.message(), rest, last.related()));
+                last.code(), last.severity(), last.file(), last.span(), last.message(), fix, last.related()));
         return all;
     }
 
-    /** Selects one finding about the form of each value, which may have the wrong type, length and pattern at once. */
-    private static Map<Path, String> forms(List<BrokenRule> errors) {
-        Map<Path, String> first = new HashMap<>();
-        for (BrokenRule e : errors) {
-            if (FORMS.contains(e.keyword())) {
-                first.merge(e.at(), e.keyword(), (a, b) -> FORMS.indexOf(a) < FORMS.indexOf(b) ? a : b);
+    /** Selects one keyword to report for each value, which may have the wrong type, length and pattern at once. */
+    private static Map<Path, String> selectFormKeywords(List<SchemaViolation> violations) {
+        Map<Path, String> selected = new HashMap<>();
+        for (SchemaViolation violation : violations) {
+            if (FORM_KEYWORDS.contains(violation.keyword())) {
+                selected.merge(
+                        violation.path(),
+                        violation.keyword(),
+                        (a, b) -> FORM_KEYWORDS.indexOf(a) < FORM_KEYWORDS.indexOf(b) ? a : b);
             }
         }
-        return first;
+        return selected;
     }
 
-    private void report(BrokenRule e, Diagnostics found, List<Path> broken) {
-        Path at = e.at();
-        broken.add(at);
-        JsonNode value = e.value();
-        if (secretAt(at) && value.isValueNode() && !value.isNull()) {
-            found.add(Code.AC105, at, """
+    private void report(SchemaViolation violation, Diagnostics diagnostics, List<Path> invalidPaths) {
+        Path at = violation.path();
+        invalidPaths.add(at);
+        JsonNode value = violation.value();
+        if (isSecretPath(at) && value.isValueNode() && !value.isNull()) {
+            diagnostics.add(Code.AC105, at, """
                     The value of `%s` is neither a reference nor a hash; it may be a secret in plain text.
 
                     Write `password` as a mapping with `env`, `file` or `bcrypt` (a whole bcrypt hash).
-                    """, readable(at));
+                    """, formatPath(at));
             return;
         }
         if (value.isTextual() && Secrets.looksSecret(value.asText())) {
             return; // TextRules reports a secret wherever it appears
         }
-        if (e.keyword().equals("additionalProperties")) {
-            unknownKey(e, at, found, broken);
+        if (violation.keyword().equals("additionalProperties")) {
+            reportUnknownKey(violation, at, diagnostics, invalidPaths);
             return;
         }
-        String name = at.parent() == null ? "" : Messages.of(readable(at));
-        var wording = new SchemaWording(e, e.keyword(), value, name);
-        found.add(wording.code(), at, "%s", wording.text());
+        String name = at.parent() == null ? "" : Messages.of(formatPath(at));
+        var wording = new SchemaWording(violation, name);
+        diagnostics.add(wording.code(), at, "%s", wording.text());
     }
 
-    /** Returns whether the value at this path, or one above it, is a secret that a message must not repeat. */
-    private static boolean secretAt(Path at) {
-        for (Path p = at; p != null; p = p.parent()) {
-            if (Secrets.namesSecret(p.segment())) {
+    /** Returns whether a key on this path usually holds a secret, which a message must not repeat. */
+    private static boolean isSecretPath(Path at) {
+        for (Path ancestor = at; ancestor != null; ancestor = ancestor.parent()) {
+            if (Secrets.namesSecret(ancestor.segment())) {
                 return true;
             }
         }
         return false;
     }
 
-    private void unknownKey(BrokenRule e, Path at, Diagnostics found, List<Path> broken) {
-        String key = e.property();
-        Path where = at.child(key).key();
-        broken.add(where);
-        List<String> known = TopologySchema.keysAround(e);
+    private void reportUnknownKey(
+            SchemaViolation violation, Path at, Diagnostics diagnostics, List<Path> invalidPaths) {
+        String key = violation.property();
+        Path keyPath = at.child(key).key();
+        invalidPaths.add(keyPath);
+        List<String> known = violation.knownKeys();
         String fix = Nearest.to(key, known)
                 .map(m -> "Did you mean " + Messages.of(m) + "?")
                 .orElse("Known keys here: " + String.join(", ", known) + ".");
@@ -116,11 +122,12 @@ public record SchemaCheck(TopologySchema schema) {
             fix = "stretchc does not manage consumers. Remove the key, and create them in the application or with"
                     + " `nats consumer add`.";
         }
-        String name = at.parent() == null ? "the file" : Messages.of(readable(at));
-        found.add(Code.SC101, where, "The key `%s` is unknown in %s.\n\n%s", key, name, fix);
+        String name = at.parent() == null ? "the file" : Messages.of(formatPath(at));
+        diagnostics.add(Code.SC101, keyPath, "The key `%s` is unknown in %s.\n\n%s", key, name, fix);
     }
 
-    private static String readable(Path at) {
+    /** Formats a path as users write it, such as {@code sites[0].name}. */
+    private static String formatPath(Path at) {
         return String.join(".", at.segments()).replaceAll("\\.(\\d+)(?=\\.|$)", "[$1]");
     }
 }

@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The message, code and fix for one violation of the schema.
+ * Chooses the code, message and fix for one schema violation.
  *
- * @param name the path of the value in readable form; empty for the file as a whole
+ * @param name the quoted path of the value; empty for the entire file
  */
-record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String name) {
+record SchemaWording(SchemaViolation violation, String name) {
+    private static final int MAX_EXAMPLES = 3;
+
     Code code() {
-        return switch (keyword) {
+        return switch (violation.keyword()) {
             case "required" -> Code.SC103;
             case "type" -> Code.SC102;
             case "enum", "const" -> Code.SC104;
@@ -25,89 +27,96 @@ record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String n
         };
     }
 
-    /** The fact, an empty line, and the way to fix it. */
+    /** Returns the message, an empty line, and the fix. */
     String text() {
-        String rule = broken.rule().asText();
-        String shown = Messages.of(value.isTextual() ? value.asText() : value.toString());
-        String refused = "The value " + shown + " is not allowed for " + name + ".\n\n";
-        String count = entries() + ", where at " + (keyword.startsWith("min") ? "least " : "most ") + rule
-                + " is expected.\n\n";
-        return switch (keyword) {
+        JsonNode value = violation.value();
+        String rule = violation.keywordValue().asText();
+        String quotedValue = Messages.of(value.isTextual() ? value.asText() : value.toString());
+        String notAllowed = "The value " + quotedValue + " is not allowed for " + name + ".\n\n";
+        String tooFew = describeEntryCount() + ", where at least " + rule + " is expected.\n\n";
+        String tooMany = describeEntryCount() + ", where at most " + rule + " is expected.\n\n";
+        return switch (violation.keyword()) {
             case "required" ->
-                "The key " + Messages.of(broken.property()) + " is missing in " + (name.isEmpty() ? "the file" : name)
-                        + ".\n\nAdd `" + broken.property() + ":`"
-                        + example(broken.around().path("properties").path(broken.property())) + ".";
+                "The key " + Messages.of(violation.property()) + " is missing in "
+                        + (name.isEmpty() ? "the file" : name)
+                        + ".\n\nAdd `" + violation.property() + ":`"
+                        + exampleClause(violation.schema().path("properties").path(violation.property())) + ".";
             case "type" ->
-                (name.isEmpty() ? "The file" : "The value of " + name) + " is " + kind() + ", where "
-                        + wanted(broken.rule()) + " is expected.\n\n" + typeFix();
-            case "enum", "const" -> refused + choice();
-            case "minItems" -> count + "Add an entry.";
-            case "maxItems" -> count + "Remove the surplus entries.";
-            case "minProperties", "maxProperties" ->
-                count + "Give one of " + Messages.all(TopologySchema.keysAround(broken)) + ".";
-            case "minimum" -> refused + "Give at least " + rule + ".";
-            case "maximum" -> refused + "Give at most " + rule + ".";
-            case "minLength" -> "The value of " + name + " is empty.\n\nEnter a text" + example(broken.around()) + ".";
+                (name.isEmpty() ? "The file" : "The value of " + name) + " is " + describeActualType() + ", where "
+                        + describeExpectedType(violation.keywordValue()) + " is expected.\n\n" + suggestType();
+            case "enum", "const" -> notAllowed + suggestChoice();
+            case "minItems" -> tooFew + "Add an entry.";
+            case "maxItems" -> tooMany + "Remove the surplus entries.";
+            case "minProperties" -> tooFew + "Give one of " + Messages.all(violation.knownKeys()) + ".";
+            case "maxProperties" -> tooMany + "Give one of " + Messages.all(violation.knownKeys()) + ".";
+            case "minimum" -> notAllowed + "Give at least " + rule + ".";
+            case "maximum" -> notAllowed + "Give at most " + rule + ".";
+            case "minLength" ->
+                "The value of " + name + " is empty.\n\nEnter a text" + exampleClause(violation.schema()) + ".";
             case "not" ->
                 "The key " + name + " does not go with the others there.\n\n"
                         + "Remove it. Clients make the stream of a bucket without it; `history` and `ttl` are for buckets.";
-            case "maxLength" -> refused + "Shorten the text to at most " + rule + " characters.";
-            default -> refused + form();
+            case "maxLength" -> notAllowed + "Shorten the text to at most " + rule + " characters.";
+            default -> notAllowed + suggestForm();
         };
     }
 
-    private String form() {
+    private String suggestForm() {
         var forms = new ArrayList<String>();
-        broken.around().path("examples").forEach(e -> forms.add(Messages.of(e.asText())));
-        String few = String.join(" or ", forms.subList(0, Math.min(3, forms.size())));
-        return few.isEmpty() ? "See the schema for the required form." : "Use a form such as " + few + ".";
+        violation.schema().path("examples").forEach(e -> forms.add(Messages.of(e.asText())));
+        String examples = String.join(" or ", forms.subList(0, Math.min(MAX_EXAMPLES, forms.size())));
+        return examples.isEmpty() ? "See the schema for the required form." : "Use a form such as " + examples + ".";
     }
 
-    private String typeFix() {
-        String type = broken.rule().asText();
+    private String suggestType() {
+        JsonNode value = violation.value();
+        String type = violation.keywordValue().asText();
         String text = value.asText();
-        boolean quoted = value.isTextual()
+        boolean isNeedlesslyQuoted = value.isTextual()
                 && ((type.equals("boolean") && (text.equals("true") || text.equals("false")))
                         || (type.equals("integer") && text.matches("-?[0-9]{1,18}")));
-        if (quoted) {
+        if (isNeedlesslyQuoted) {
             return "Remove the quotes.";
         }
         if (value.isNull()) {
-            return "Give " + wanted(broken.rule()) + example(broken.around()) + ", or remove the key.";
+            return "Give " + describeExpectedType(violation.keywordValue()) + exampleClause(violation.schema())
+                    + ", or remove the key.";
         }
         return switch (type) {
             case "boolean" -> "Write `true` or `false`.";
             case "array" -> "Write a list: a line with `- ` for each entry.";
             case "object" -> "Write a mapping: a line with `key: value` for each entry.";
-            default -> "Write " + wanted(broken.rule()) + example(broken.around()) + ".";
+            default ->
+                "Write " + describeExpectedType(violation.keywordValue()) + exampleClause(violation.schema()) + ".";
         };
     }
 
-    private String choice() {
-        JsonNode rule = broken.rule();
+    private String suggestChoice() {
+        JsonNode rule = violation.keywordValue();
         List<String> allowed = rule.isArray() ? JsonText.texts(rule) : List.of(rule.asText());
         if (allowed.size() == 1) {
             return "Write " + Messages.of(allowed.get(0)) + ".";
         }
         String all = "Allowed: " + String.join(", ", allowed) + ".";
-        return Nearest.to(value.asText(), allowed)
+        return Nearest.to(violation.value().asText(), allowed)
                 .map(m -> "Did you mean " + Messages.of(m) + "? " + all)
                 .orElse(all);
     }
 
-    private String entries() {
-        int count = value.size();
+    private String describeEntryCount() {
+        int count = violation.value().size();
         return (name.isEmpty() ? "The file" : name) + " has " + (count == 0 ? "no" : count)
                 + (count == 1 ? " entry" : " entries");
     }
 
-    /** The first example of the schema, if it is a single word or number. */
-    private static String example(JsonNode rule) {
+    /** Returns ", for example ..." with the schema's first example if that is a scalar, or else the empty string. */
+    private static String exampleClause(JsonNode rule) {
         JsonNode first = rule.path("examples").path(0);
         return first.isValueNode() ? ", for example `" + first.asText() + "`" : "";
     }
 
-    private String kind() {
+    private String describeActualType() {
+        JsonNode value = violation.value();
         return switch (value.getNodeType()) {
             case NULL, MISSING -> "empty";
             case ARRAY -> "a list";
@@ -118,9 +127,9 @@ record SchemaWording(BrokenRule broken, String keyword, JsonNode value, String n
         };
     }
 
-    static String wanted(JsonNode types) {
+    static String describeExpectedType(JsonNode types) {
         if (types.isArray()) {
-            return types.valueStream().map(SchemaWording::wanted).collect(Collectors.joining(" or "));
+            return types.valueStream().map(SchemaWording::describeExpectedType).collect(Collectors.joining(" or "));
         }
         return switch (types.asText()) {
             case "array" -> "a list";

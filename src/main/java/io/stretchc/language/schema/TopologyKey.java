@@ -8,107 +8,104 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A key of a topology, as its schema describes it.
+ * A key of the topology file as the schema documents it, for {@code stretchc explain} and the reference.
  *
- * @param name the keys that lead to it, with marks for lists, such as {@code sites[].servers[].host}; empty for the whole
+ * @param name the full name with list markers, such as {@code sites[].servers[].host}; empty for the root
+ * @param node the part of the schema that describes the value
  */
 public record TopologyKey(TopologySchema schema, String name, JsonNode node, boolean required) {
-    /** The topology as a whole, with the keys of its highest level. */
-    static TopologyKey whole(TopologySchema schema) {
-        return new TopologyKey(schema, "", schema.at(""), true);
+    static TopologyKey root(TopologySchema schema) {
+        return new TopologyKey(schema, "", schema.at(""), /* required= */ true);
     }
 
-    /** The last of these keys. */
+    /** Returns the last segment of the name, such as {@code host}. */
     public String word() {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
-    /** The name without the marks for lists. */
+    /** Returns the name without list markers, such as {@code sites.servers.host}. */
     public String path() {
         return name.replace("[]", "");
     }
 
     public String description() {
-        return said("description").map(JsonNode::asText).findFirst().orElse("");
+        return keywordValues("description").map(JsonNode::asText).findFirst().orElse("");
     }
 
-    /** The kind of value, with its limits: {@code whole number from 1 to 5}. */
+    /** Describes the type of the value with its limits, such as "whole number from 1 to 5". */
     public String type() {
-        return type(node) + range("minimum", " from ") + range("maximum", " to ");
+        return describeType(node) + describeLimit("minimum", " from ") + describeLimit("maximum", " to ");
     }
 
-    private String type(JsonNode value) {
-        String types = schema.parts(value).stream()
+    private String describeType(JsonNode value) {
+        String types = schema.flatten(value).stream()
                 .map(p -> p.path("type"))
                 .filter(t -> !t.isMissingNode())
                 .findFirst()
-                .map(SchemaWording::wanted)
+                .map(SchemaWording::describeExpectedType)
                 .orElse("a mapping")
                 .replaceAll("\\b(a|an) ", "");
         JsonNode entries = schema.items(value);
-        return entries.isMissingNode() ? types : "list, each entry a " + type(entries);
+        return entries.isMissingNode() ? types : "list, each entry a " + describeType(entries);
     }
 
-    private String range(String limit, String word) {
-        return said(limit).findFirst().map(n -> word + n.asText()).orElse("");
+    private String describeLimit(String keyword, String preposition) {
+        return keywordValues(keyword)
+                .findFirst()
+                .map(n -> preposition + n.asText())
+                .orElse("");
     }
 
-    /** The values from which it takes one; empty if it takes others. */
+    /** Returns the allowed values; empty if the key is not an enumeration. */
     public List<String> values() {
-        return Stream.concat(said("enum").flatMap(TopologyKey::entries), said("const"))
+        return Stream.concat(keywordValues("enum").flatMap(JsonNode::valueStream), keywordValues("const"))
                 .map(JsonNode::asText)
                 .toList();
     }
 
-    /** The value that it has when it is not given. */
     public Optional<String> usual() {
-        return said("default").findFirst().map(TopologyKey::shown);
+        return keywordValues("default").findFirst().map(TopologyKey::format);
     }
 
     public List<String> examples() {
-        return said("examples")
+        return keywordValues("examples")
                 .limit(1)
-                .flatMap(TopologyKey::entries)
-                .map(TopologyKey::shown)
+                .flatMap(JsonNode::valueStream)
+                .map(TopologyKey::format)
                 .toList();
     }
 
-    /** The keys below it: those of its mapping, or of each entry of its list. */
+    /** Returns the keys of this mapping, or of each item of this list. */
     public List<TopologyKey> keys() {
-        JsonNode entries = schema.items(node);
-        String above = name.isEmpty() ? "" : name + (entries.isMissingNode() ? "." : "[].");
-        List<JsonNode> parts = schema.parts(entries.isMissingNode() ? node : entries);
+        JsonNode items = schema.items(node);
+        String separator = items.isMissingNode() ? "." : "[].";
+        String prefix = name.isEmpty() ? "" : name + separator;
+        List<JsonNode> parts = schema.flatten(items.isMissingNode() ? node : items);
         var required = new TreeSet<String>();
         parts.forEach(p -> p.path("required").forEach(r -> required.add(r.asText())));
         var keys = new ArrayList<TopologyKey>();
-        var known = new TreeSet<String>();
+        var seenNames = new TreeSet<String>();
         for (JsonNode part : parts) {
             part.path("properties").properties().forEach(p -> {
-                if (p.getValue().isObject() && known.add(p.getKey())) {
-                    keys.add(new TopologyKey(schema, above + p.getKey(), p.getValue(), required.contains(p.getKey())));
+                if (p.getValue().isObject() && seenNames.add(p.getKey())) {
+                    keys.add(new TopologyKey(schema, prefix + p.getKey(), p.getValue(), required.contains(p.getKey())));
                 }
             });
         }
         return keys;
     }
 
-    /** All keys below it, and those below them. */
+    /** Returns all keys below this one, depth first. */
     public Stream<TopologyKey> all() {
         return keys().stream().flatMap(k -> Stream.concat(Stream.of(k), k.all()));
     }
 
-    /** What the schema of the key, and then those to which it refers, say under a keyword. */
-    private Stream<JsonNode> said(String keyword) {
-        return schema.parts(node).stream().map(p -> p.path(keyword)).filter(n -> !n.isMissingNode());
+    /** Returns the values of a keyword: first in the key's own schema, then in those that it refers to. */
+    private Stream<JsonNode> keywordValues(String keyword) {
+        return schema.flatten(node).stream().map(p -> p.path(keyword)).filter(n -> !n.isMissingNode());
     }
 
-    private static Stream<JsonNode> entries(JsonNode list) {
-        var entries = new ArrayList<JsonNode>();
-        list.forEach(entries::add);
-        return entries.stream();
-    }
-
-    private static String shown(JsonNode value) {
+    private static String format(JsonNode value) {
         return value.isTextual() ? value.asText() : value.toString();
     }
 }

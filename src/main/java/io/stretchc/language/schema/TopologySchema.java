@@ -21,70 +21,83 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The published JSON Schema (draft-07) of topologies, ready to check documents. */
+/** The published JSON Schema (draft-07) of topology files, compiled for validation. */
 public final class TopologySchema {
-    private static final int LONGEST_MATCHED = 512;
+    private static final int MAX_MATCHED_LENGTH = 512;
 
-    /** What says something about the schema, and nothing about values. */
-    private static final List<String> SILENT =
+    /** Keywords that need no validator of their own. */
+    private static final List<String> UNVALIDATED_KEYWORDS =
             List.of("$schema", "$id", "title", "description", "default", "examples", "definitions", "then", "else");
 
-    /** What the schema uses: a dialect with all keywords and formats takes longer to start than the rest of a check. */
-    private static final String CHECKED = """
-            REF TYPE ENUM CONST PROPERTIES ADDITIONAL_PROPERTIES REQUIRED MIN_PROPERTIES MAX_PROPERTIES ITEMS_LEGACY MIN_ITEMS
-            MAX_ITEMS MIN_LENGTH MAX_LENGTH PATTERN MINIMUM MAXIMUM ALL_OF IF_THEN_ELSE NOT""";
+    /** The keywords that the schema may use. Any other is rejected, so that a misspelt rule is not silently ignored. */
+    private static final List<KeywordType> VALIDATED_KEYWORDS = List.of(
+            KeywordType.REF,
+            KeywordType.TYPE,
+            KeywordType.ENUM,
+            KeywordType.CONST,
+            KeywordType.PROPERTIES,
+            KeywordType.ADDITIONAL_PROPERTIES,
+            KeywordType.REQUIRED,
+            KeywordType.MIN_PROPERTIES,
+            KeywordType.MAX_PROPERTIES,
+            KeywordType.ITEMS_LEGACY,
+            KeywordType.MIN_ITEMS,
+            KeywordType.MAX_ITEMS,
+            KeywordType.MIN_LENGTH,
+            KeywordType.MAX_LENGTH,
+            KeywordType.PATTERN,
+            KeywordType.MINIMUM,
+            KeywordType.MAXIMUM,
+            KeywordType.ALL_OF,
+            KeywordType.IF_THEN_ELSE,
+            KeywordType.NOT);
 
     private final JsonNode document;
-    private final Schema rules;
+    private final Schema validator;
 
     private TopologySchema(JsonNode document) {
         this.document = document;
         Dialect dialect = Dialect.builder(DialectId.DRAFT_7)
                 .specificationVersion(SpecificationVersion.DRAFT_7)
-                .keywords(Stream.of(CHECKED.split("\\s"))
-                        .map(KeywordType::valueOf)
-                        .toList())
-                .unknownKeywordFactory((keyword, context) -> unknown(keyword))
+                .keywords(VALIDATED_KEYWORDS)
+                .unknownKeywordFactory((keyword, context) -> checkUnknownKeyword(keyword))
                 .build();
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
-                .regularExpressionFactory(TopologySchema::expression)
+                .regularExpressionFactory(TopologySchema::compilePattern)
                 .build();
-        rules = SchemaRegistry.withDialect(dialect, b -> b.schemaRegistryConfig(config))
+        validator = SchemaRegistry.withDialect(dialect, b -> b.schemaRegistryConfig(config))
                 .getSchema(document);
     }
 
-    private static @Nullable Keyword unknown(String keyword) {
-        if (SILENT.contains(keyword)) {
+    private static @Nullable Keyword checkUnknownKeyword(String keyword) {
+        if (UNVALIDATED_KEYWORDS.contains(keyword)) {
             return null;
         }
         throw new IllegalArgumentException("the schema has the keyword " + keyword + ", which nothing checks");
     }
 
-    /**
-     * Compiles a pattern of the schema. No pattern is for long texts, on which Java's regular expressions exhaust the
-     * stack.
-     */
-    private static RegularExpression expression(String pattern) {
-        RegularExpression whole = JDKRegularExpressionFactory.getInstance().getRegularExpression(pattern);
-        return text -> text.length() <= LONGEST_MATCHED && whole.matches(text);
+    /** Compiles a pattern of the schema. A very long string never matches, because it could overflow the stack. */
+    private static RegularExpression compilePattern(String pattern) {
+        RegularExpression compiled = JDKRegularExpressionFactory.getInstance().getRegularExpression(pattern);
+        return text -> text.length() <= MAX_MATCHED_LENGTH && compiled.matches(text);
     }
 
-    /** The rules that a value breaks. */
-    List<BrokenRule> broken(JsonNode value) {
-        return rules.validate(value).stream().map(this::rule).toList();
+    List<SchemaViolation> validate(JsonNode value) {
+        return validator.validate(value).stream().map(this::toViolation).toList();
     }
 
-    private BrokenRule rule(Error e) {
+    private SchemaViolation toViolation(Error error) {
         Path at = Path.ROOT;
-        for (int i = 0; i < e.getInstanceLocation().getNameCount(); i++) {
-            at = at.child(e.getInstanceLocation().getName(i));
+        for (int i = 0; i < error.getInstanceLocation().getNameCount(); i++) {
+            at = at.child(error.getInstanceLocation().getName(i));
         }
-        JsonNode around = at(e.getSchemaLocation().getFragment().getParent().toString());
-        String property = e.getProperty() == null ? "" : e.getProperty();
-        return new BrokenRule(e.getKeyword(), around, at, e.getInstanceNode(), property);
+        JsonNode enclosing =
+                at(error.getSchemaLocation().getFragment().getParent().toString());
+        String property = error.getProperty() == null ? "" : error.getProperty();
+        return new SchemaViolation(error.getKeyword(), enclosing, at, error.getInstanceNode(), property);
     }
 
-    /** Reads the schema from JSON text. */
+    /** Compiles a schema from its JSON text. */
     public static TopologySchema of(String json) {
         try {
             return new TopologySchema(JsonText.read(json));
@@ -93,54 +106,51 @@ public final class TopologySchema {
         }
     }
 
-    /** The topology with its keys, to explain them. */
+    /** Returns the root key, from which the documentation of all other keys can be reached. */
     public TopologyKey explained() {
-        return TopologyKey.whole(this);
+        return TopologyKey.root(this);
     }
 
-    /** The part of the schema at a JSON pointer such as {@code /definitions/server}. */
+    /** Returns the part of the schema at a JSON pointer such as {@code /definitions/server}. */
     JsonNode at(String fragment) {
         return document.at(fragment);
     }
 
-    /** The part of the schema to which this one refers. */
-    JsonNode referred(JsonNode part) {
+    JsonNode resolveReference(JsonNode part) {
         return at(part.path("$ref").textValue().substring(1));
     }
 
-    /** The schema of the value under a key; missing when the key is unknown. */
+    /** Returns the schema of the value under a key, or a missing node if the key is unknown. */
     JsonNode property(JsonNode object, String key) {
-        return parts(object).stream()
+        return flatten(object).stream()
                 .flatMap(p -> Stream.of(p.path("properties").path(key), p.path("additionalProperties")))
                 .filter(JsonNode::isObject)
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
 
-    /** The schema of a list's entries; missing when there is none. */
+    /** Returns the schema of a list's items, or a missing node if there is none. */
     JsonNode items(JsonNode list) {
-        return parts(list).stream()
+        return flatten(list).stream()
                 .map(p -> p.path("items"))
                 .filter(i -> !i.isMissingNode())
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
 
-    /** Returns whether a value may be text. */
-    boolean takesText(JsonNode value) {
-        return takes(value, "string");
+    boolean acceptsString(JsonNode value) {
+        return acceptsType(value, "string");
     }
 
-    /** Returns whether a value may be a whole number. */
-    boolean takesInteger(JsonNode value) {
-        return takes(value, "integer");
+    boolean acceptsInteger(JsonNode value) {
+        return acceptsType(value, "integer");
     }
 
-    private boolean takes(JsonNode value, String jsonType) {
-        for (JsonNode part : parts(value)) {
+    private boolean acceptsType(JsonNode value, String jsonType) {
+        for (JsonNode part : flatten(value)) {
             JsonNode type = part.path("type");
-            for (JsonNode one : type.isArray() ? type : List.of(type)) {
-                if (one.asText().equals(jsonType)) {
+            for (JsonNode allowed : type.isArray() ? type : List.of(type)) {
+                if (allowed.asText().equals(jsonType)) {
                     return true;
                 }
             }
@@ -148,23 +158,16 @@ public final class TopologySchema {
         return false;
     }
 
-    /** A schema and all schemas that it refers to. */
-    List<JsonNode> parts(JsonNode node) {
+    /** Returns a schema, followed by all that it includes through {@code allOf} and {@code $ref}. */
+    List<JsonNode> flatten(JsonNode node) {
         var parts = new ArrayList<JsonNode>();
         parts.add(node);
-        for (JsonNode more : node.path("allOf")) {
-            parts.addAll(parts(more));
+        for (JsonNode included : node.path("allOf")) {
+            parts.addAll(flatten(included));
         }
         if (node.has("$ref")) {
-            parts.addAll(parts(referred(node)));
+            parts.addAll(flatten(resolveReference(node)));
         }
         return parts;
-    }
-
-    /** The names of the keys that the object schema around a violation knows. */
-    static List<String> keysAround(BrokenRule v) {
-        var keys = new ArrayList<String>();
-        v.around().path("properties").fieldNames().forEachRemaining(keys::add);
-        return keys;
     }
 }

@@ -1,3 +1,3 @@
-/** The topology's JSON Schema, and its findings as ordinary diagnostics. */
+/** Validates topology files against their JSON Schema, and reads the documentation of keys from it. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.language.schema;

@@ -7,14 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The hash of what a YAML document says, independent of how it is written down and of the program that reads it.
+ * Hashes the content of a YAML document, independently of its formatting and of the stretchc version.
  *
- * <p>Comments, layout, quotes around text, anchors, merges and the order of the keys of a mapping do not change it. Every
- * key and value does, and so does the order of a list. A default that is written out counts as content: nothing is filled
- * in before the hash is computed, so that a new default of the program does not change the hash of an unchanged file.
+ * <p>Comments, layout, quotes around strings, anchors, merges and the order of keys do not affect the hash. Every key
+ * and value does, and so does the order of a list. No defaults are filled in, so that a changed default in stretchc
+ * does not change the hash of an unchanged file; a default that is written out counts as content.
  *
- * <p>Topologies hold no secret that the hash could help to guess: passwords are references or salted bcrypt hashes, and
- * whoever has the rest of the file, which is needed to try a guess, has the salt anyway.
+ * <p>The hash does not help to guess a secret. Passwords are references or salted bcrypt hashes, and trying a guess
+ * requires the rest of the file, which contains the salt anyway.
  */
 final class ContentHash {
     private final MessageDigest digest = Sha256.begin();
@@ -30,35 +30,35 @@ final class ContentHash {
     private void add(SourceNode node) {
         if (node instanceof SourceNode.Mapping mapping) {
             List<SourceNode.Entry> sorted = mapping.entries().stream()
-                    .sorted(Comparator.comparing(e -> e.key().text()))
+                    .sorted(Comparator.comparing(entry -> entry.key().text()))
                     .toList();
-            begin('{', sorted.size());
-            for (SourceNode.Entry e : sorted) {
-                text('k', e.key().text());
-                add(e.value());
+            addHeader('{', sorted.size());
+            for (SourceNode.Entry entry : sorted) {
+                addText('k', entry.key().text());
+                add(entry.value());
             }
         } else if (node instanceof SourceNode.Sequence sequence) {
-            begin('[', sequence.items().size());
+            addHeader('[', sequence.items().size());
             sequence.items().forEach(this::add);
         } else {
             var scalar = (SourceNode.Scalar) node;
             switch (scalar.kind()) {
-                case NULL -> begin('0', 0);
-                case BOOLEAN -> text('b', scalar.text());
-                case INTEGER, DECIMAL -> text('n', scalar.text());
-                case TEXT -> text('t', scalar.text());
+                case NULL -> addHeader('0', 0);
+                case BOOLEAN -> addText('b', scalar.text());
+                case INTEGER, DECIMAL -> addText('n', scalar.text());
+                case TEXT -> addText('t', scalar.text());
             }
         }
     }
 
-    /** The kind and the length of what follows, so that no two trees are the same bytes. */
-    private void begin(char kind, int length) {
+    /** Prefixes a value with its kind and length, so that different trees never give the same bytes. */
+    private void addHeader(char kind, int length) {
         digest.update((kind + Integer.toString(length) + ":").getBytes(StandardCharsets.US_ASCII));
     }
 
-    private void text(char kind, String text) {
+    private void addText(char kind, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        begin(kind, bytes.length);
+        addHeader(kind, bytes.length);
         digest.update(bytes);
     }
 }

@@ -12,57 +12,56 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the findings of one document; checking does not stop at the first. */
+/** Collects the diagnostics of one document, so that checking need not stop at the first. */
 public final class Diagnostics {
     private final SourceDocument document;
-    private final Predicate<Path> settled;
-    private final List<Diagnostic> found = new ArrayList<>();
+    private final Predicate<Path> isAlreadyReported;
+    private final List<Diagnostic> diagnostics = new ArrayList<>();
 
     public Diagnostics(SourceDocument document) {
         this(document, p -> false);
     }
 
     /**
-     * A collector that drops findings about values that were already reported.
+     * Creates a collector that avoids follow-up errors.
      *
-     * @param settled tells whether a finding at this path is dropped
+     * @param isAlreadyReported whether the value at a path was already reported, so that further diagnostics there are dropped
      */
-    public Diagnostics(SourceDocument document, Predicate<Path> settled) {
+    public Diagnostics(SourceDocument document, Predicate<Path> isAlreadyReported) {
         this.document = document;
-        this.settled = settled;
+        this.isAlreadyReported = isAlreadyReported;
     }
 
     /**
-     * Adds a finding at a path with the code's own severity.
+     * Adds a diagnostic with the severity of its code.
      *
-     * @param text the fact, an empty line, and the way to fix it, with places for values as in {@link Messages#text}
+     * @param text a template for {@link Messages#text}: the message, an empty line, and the fix
      */
     @FormatMethod
     public void add(Code code, Path at, @FormatString String text, @Nullable Object... values) {
         add(code, at, null, text, values);
     }
 
-    /** The same with another place that is part of the finding. */
+    /** Adds a diagnostic that may also point at a related location. */
     @FormatMethod
     public void add(Code code, Path at, @Nullable Link link, @FormatString String text, @Nullable Object... values) {
-        if (!settled.test(at)) {
+        if (!isAlreadyReported.test(at)) {
             List<Diagnostic.Related> related = link == null
                     ? List.of()
                     : List.of(new Diagnostic.Related(document.file(), document.span(link.at()), link.message()));
-            found.add(Diagnostic.of(code, document.file(), document.span(at), related, text, values));
+            diagnostics.add(Diagnostic.of(code, document.file(), document.span(at), related, text, values));
         }
     }
 
-    /** The document that the findings are about. */
     public SourceDocument document() {
         return document;
     }
 
-    /** All findings so far, in order, each once. */
+    /** Returns the diagnostics in order, without duplicates. */
     public List<Diagnostic> sorted() {
-        return List.copyOf(new TreeSet<>(found));
+        return List.copyOf(new TreeSet<>(diagnostics));
     }
 
-    /** A related place, named by its path. */
+    /** A related location, given by its path. */
     public record Link(Path at, String message) {}
 }

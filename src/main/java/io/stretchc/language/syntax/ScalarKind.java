@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The kind of an unquoted scalar. Narrower than YAML 1.1: {@code no}, {@code on}, {@code 22:30}, {@code 010} and {@code
+ * The type of an unquoted scalar. Unlike in YAML 1.1, {@code no}, {@code on}, {@code 22:30}, {@code 010} and {@code
  * 1_000} are text.
  */
 public enum ScalarKind {
@@ -20,12 +20,16 @@ public enum ScalarKind {
         return switch (text) {
             case "", "~", "null", "Null", "NULL" -> NULL;
             case "true", "True", "TRUE", "false", "False", "FALSE" -> BOOLEAN;
-            default -> number(text);
+            default -> classifyNumber(text);
         };
     }
 
-    private static ScalarKind number(String text) {
+    private static ScalarKind classifyNumber(String text) {
         Matcher number = NUMBER.matcher(text);
-        return !number.matches() ? TEXT : number.group(1) == null && number.group(2) == null ? INTEGER : DECIMAL;
+        if (!number.matches()) {
+            return TEXT;
+        }
+        boolean hasFractionOrExponent = number.group(1) != null || number.group(2) != null;
+        return hasFractionOrExponent ? DECIMAL : INTEGER;
     }
 }

@@ -6,85 +6,89 @@ import io.stretchc.language.syntax.SourceNode.Entry;
 import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Sequence;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** A parsed file. A position is found by walking the tree, so a document without findings costs nothing extra. */
+/** A parsed YAML file, which resolves paths to source positions. */
 public record SourceDocument(String file, SourceNode root) {
-    /** Keys below which the names are those of the author. */
-    private static final List<String> FREE = List.of("extra", "metadata");
+    /** Keys of mappings whose own keys the user chooses. */
+    private static final List<String> FREE_FORM_KEYS = List.of("extra", "metadata");
 
-    /** The hash of the content, which stays the same while only comments, layout or the order of keys change. */
+    private static final int MAX_INDEX_DIGITS = 7;
+
+    /** Returns a hash of the content that does not depend on comments, layout or the order of keys. */
     public String hash() {
         return ContentHash.of(root);
     }
 
     /**
-     * The position of the value or, for a path made by {@link Path#key}, of its key. A path that is not in the document maps to
-     * its nearest ancestor that is.
+     * Returns the position of a value, or of its key for a path from {@link Path#key}. A path that is not in the
+     * document resolves to its nearest ancestor that is.
      */
     public Span span(Path path) {
         SourceNode node = root;
-        Span last = root instanceof Mapping ? Span.START : root.span();
+        Span introducedBy = root instanceof Mapping ? Span.START : root.span();
         for (String segment : path.segments()) {
-            Step step = step(node, segment);
+            Step step = descend(node, segment);
             if (step == null) {
-                return last;
+                return introducedBy;
             }
             node = step.value;
-            last = step.shown;
+            introducedBy = step.introducedBy;
         }
-        return path.ofKey() || path.parent() == null || node == root ? last : valueSpan(node, last);
+        return path.pointsAtKey() || path.parent() == null || node == root
+                ? introducedBy
+                : valueSpan(node, introducedBy);
     }
 
-    /** Returns whether the document has this key at its top. */
+    /** Returns whether the document has this top-level key. */
     public boolean has(String key) {
         return root instanceof Mapping mapping && mapping.entry(key) != null;
     }
 
-    /** Takes a value. */
+    /** Receives the scalars of a document. */
     public interface Visitor {
         /**
-         * Takes a value that is not empty.
+         * Receives one non-empty scalar.
          *
-         * @param key its key; for an entry of a list, that of the list
+         * @param key its key; for a list item, the key of the list
          */
-        void take(String key, Path at, String text);
+        void accept(String key, Path at, String text);
     }
 
-    /** Visits the texts, numbers and booleans, except in settings whose names are free. */
+    /** Visits all non-empty scalars, except in {@code extra} and {@code metadata}. */
     public void texts(Visitor visitor) {
         visit(root, "", Path.ROOT, visitor);
     }
 
     private static void visit(SourceNode node, String key, Path at, Visitor visitor) {
-        if (node instanceof Mapping mapping && !FREE.contains(key)) {
+        if (node instanceof Mapping mapping && !FREE_FORM_KEYS.contains(key)) {
             mapping.entries()
                     .forEach(e ->
                             visit(e.value(), e.key().text(), at.child(e.key().text()), visitor));
         } else if (node instanceof Sequence sequence) {
             at.each(sequence.items(), (item, itemAt) -> visit(item, key, itemAt, visitor));
         } else if (node instanceof SourceNode.Scalar scalar
-                && scalar.readable()
+                && scalar.isWithinLengthLimit()
                 && !scalar.text().isEmpty()) {
-            visitor.take(key, at, scalar.text());
+            visitor.accept(key, at, scalar.text());
         }
     }
 
-    /**
-     * A scalar is shown itself. A mapping or sequence, which may be many lines long, is shown by its key or first line.
-     */
+    /** Points at a scalar itself, but at the key or first line of a mapping or list, which may span many lines. */
     private static Span valueSpan(SourceNode node, Span introducedBy) {
         return node instanceof SourceNode.Scalar s && !s.text().isEmpty() ? s.span() : introducedBy;
     }
 
-    private record Step(SourceNode value, Span shown) {}
+    /** A child node, with the position of the key or first line that introduces it. */
+    private record Step(SourceNode value, Span introducedBy) {}
 
-    private static @org.jspecify.annotations.Nullable Step step(SourceNode node, String segment) {
+    private static @Nullable Step descend(SourceNode node, String segment) {
         if (node instanceof Mapping mapping) {
             Entry entry = mapping.entry(segment);
             return entry == null ? null : new Step(entry.value(), entry.key().span());
         }
         if (node instanceof Sequence sequence
-                && segment.length() < 8
+                && segment.length() <= MAX_INDEX_DIGITS
                 && segment.chars().allMatch(c -> c >= '0' && c <= '9')) {
             int index = Integer.parseInt(segment);
             if (index < sequence.items().size()) {
@@ -96,10 +100,10 @@ public record SourceDocument(String file, SourceNode root) {
     }
 
     private static Span firstLine(SourceNode item) {
-        if (item instanceof Mapping m && !m.entries().isEmpty()) {
-            Entry first = m.entries().get(0);
+        if (item instanceof Mapping mapping && !mapping.entries().isEmpty()) {
+            Entry first = mapping.entries().get(0);
             Span key = first.key().span();
-            return key.to(first.value() instanceof SourceNode.Scalar s ? s.span() : key);
+            return key.to(first.value() instanceof SourceNode.Scalar scalar ? scalar.span() : key);
         }
         return item.span();
     }

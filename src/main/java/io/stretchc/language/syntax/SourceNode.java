@@ -8,33 +8,33 @@ import org.jspecify.annotations.Nullable;
 
 /** A value of a YAML document with its position. Aliases are already resolved and merges already applied. */
 public sealed interface SourceNode {
-    /** The position of the value; for a value reached through an alias, the position of its anchor. */
+    /** Returns the position of the value. For an alias, that is the position of its anchor. */
     Span span();
 
-    /** A mapping; its entries are in the order of the text. */
+    /** A mapping, with its entries in source order. */
     record Mapping(List<Entry> entries, Span span) implements SourceNode {
-        /** The entry with this key, or null. */
+        /** Returns the entry with this key, or null. */
         public @Nullable Entry entry(String key) {
-            for (Entry e : entries) {
-                if (e.key().text().equals(key)) {
-                    return e;
+            for (Entry entry : entries) {
+                if (entry.key().text().equals(key)) {
+                    return entry;
                 }
             }
             return null;
         }
     }
 
-    /** A sequence. */
+    /** A list. */
     record Sequence(List<SourceNode> items, Span span) implements SourceNode {}
 
     /**
      * A scalar.
      *
-     * @param text its text; that of a boolean is {@code true} or {@code false}, also where the file has {@code True}
-     * @param plain whether it was written without quotes, and so may be a number, a boolean or null
+     * @param text its text; booleans are converted to lower case
+     * @param plain whether it is unquoted, and so may be a number, a boolean or null
      */
     record Scalar(String text, boolean plain, Span span) implements SourceNode {
-        private static final int LONGEST = 4096;
+        private static final int MAX_LENGTH = 4096;
         private static final int MAX_DIGITS = 19;
 
         public Scalar {
@@ -43,19 +43,19 @@ public sealed interface SourceNode {
             }
         }
 
-        /** Returns whether it is not longer than the schema ever allows. */
-        public boolean readable() {
-            return text.length() <= LONGEST;
+        /** Returns whether the text is within the greatest length that the schema allows anywhere. */
+        public boolean isWithinLengthLimit() {
+            return text.length() <= MAX_LENGTH;
         }
 
-        /** The kind of the scalar in the core schema of YAML 1.2, reduced to the types of JSON. */
+        /** Returns the type according to the core schema of YAML 1.2, restricted to the syntax of JSON numbers. */
         public ScalarKind kind() {
             return plain ? ScalarKind.of(text) : ScalarKind.TEXT;
         }
 
-        /** The text for reading it as a number: a whole number such as {@code 3.0} or {@code 1e6} is written in digits. */
+        /** Returns the text, with an integral decimal such as {@code 3.0} or {@code 1e6} rewritten as an integer. */
         public String numberText() {
-            if (!readable() || kind() != ScalarKind.DECIMAL) {
+            if (!isWithinLengthLimit() || kind() != ScalarKind.DECIMAL) {
                 return text;
             }
             try {
@@ -68,6 +68,6 @@ public sealed interface SourceNode {
         }
     }
 
-    /** A key with its value. */
+    /** An entry of a mapping. */
     record Entry(Scalar key, SourceNode value) {}
 }

@@ -6,141 +6,171 @@ import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Span;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 
-/** Rewords an error of the YAML library for somebody who writes YAML rather than parses it. */
+/**
+ * Rewords SnakeYAML's errors for users. The library has no error codes, so this class, and no other, matches its
+ * message texts. An unrecognized message is passed on.
+ */
 final class YamlProblem {
-    /** After a colon or dash, or in the indentation, but not in a comment or quotes. */
-    private static final Pattern ODD_SPACE = Pattern.compile("(?:[^#\"']*[:-])? *([\\p{Zs}\\u200B\\uFEFF&&[^ ]])");
+    /** Matches a non-ASCII space in the indentation or after a colon or dash, outside comments and quotes. */
+    private static final Pattern UNUSUAL_SPACE = Pattern.compile("(?:[^#\"']*[:-])? *([\\p{Zs}\\u200B\\uFEFF&&[^ ]])");
 
-    /** The number of lines that such a space can be above the place where the library notices it. */
-    private static final int NEAR = 5;
+    /** How many lines before the reported error such a space can be. */
+    private static final int LOOKBACK_LINES = 5;
 
-    /** What a person is told, by what the library says; the first that fits counts. */
+    /** The first wording whose pattern matches is used. */
     private static final List<Wording> WORDINGS = List.of(
-            new Wording("another document", false, "", """
+            new Wording("another document", Anchor.PROBLEM, "", """
                     The file contains more than one document.
 
                     Keep one document; remove the `---` before the others."""),
-            new Wording("mapping values are not allowed", false, "", """
+            new Wording("mapping values are not allowed", Anchor.PROBLEM, "", """
                     A colon appears where no key can be.
 
                     Quote a value that contains a colon followed by a space; otherwise check the indentation, and that
                     the key before it has its colon."""),
-            new Wording("expected <block end>, but found '<scalar>'", false, "", """
+            new Wording("expected <block end>, but found '<scalar>'", Anchor.PROBLEM, "", """
                     Text follows a value that has already ended.
 
                     Quote the whole value; inside single quotes, write a quote as `''`."""),
-            new Wording("expected <block end>", false, "the mapping or list before it starts here", """
+            new Wording("expected <block end>", Anchor.PROBLEM, "the mapping or list before it starts here", """
                     The indentation matches none of the lines above.
 
                     Start all keys of a mapping, and all dashes of a list, in the same column."""),
-            new Wording("unexpected end of stream", true, "", """
+            new Wording("unexpected end of stream", Anchor.CONTEXT_START, "", """
                     The quoted text that starts here does not end.
 
                     Add the closing quote."""),
-            new Wording("^could not find expected ':'", true, "", """
+            new Wording("^could not find expected ':'", Anchor.CONTEXT_START, "", """
                     A key has no colon.
 
                     Write `key: value`, with a space after the colon."""),
-            new Wording("^expected the node content.*<stream end>", false, "", """
+            new Wording("^expected the node content.*<stream end>", Anchor.PROBLEM, "", """
                     The file ends inside brackets.
 
                     Close the bracket that was opened before."""),
-            new Wording("^expected the node content", false, "", """
+            new Wording("^expected the node content", Anchor.PROBLEM, "", """
                     No value can start here.
 
                     Look for a bracket that is not closed, or put the value in quotes."""),
-            new Wording("<stream end>", true, "", """
+            new Wording("<stream end>", Anchor.CONTEXT_START, "", """
                     The bracket opened here is not closed.
 
                     Add the closing bracket."""),
-            new Wording("^expected ',' or ", false, "opened here", """
+            new Wording("^expected ',' or ", Anchor.PROBLEM, "opened here", """
                     A comma or the closing bracket is missing before this.
 
                     Separate entries with commas, and close with `}` or `]`."""),
-            new Wording("^found character '`' that cannot start any token", false, "", """
+            new Wording("^found character '`' that cannot start any token", Anchor.PROBLEM, "", """
                     A value cannot start with a backtick.
 
                     Remove the lines with three backticks, which belong to Markdown, or put the value in quotes."""),
-            new Wording("^found character '[^']*TAB.*' that cannot start any token", false, "", """
+            new Wording("^found character '[^']*TAB.*' that cannot start any token", Anchor.PROBLEM, "", """
                     A tab is used where YAML allows only spaces.
 
                     Indent with spaces."""),
-            new Wording("^found character '(.*?)' that cannot start any token", false, "", """
+            new Wording("^found character '(.*?)' that cannot start any token", Anchor.PROBLEM, "", """
                     A value cannot start with `{}`.
 
                     Put the value in quotes."""),
-            new Wording("^found unknown escape character (.)", false, "", """
+            new Wording("^found unknown escape character (.)", Anchor.PROBLEM, "", """
                     The escape `\\{}` has no meaning in double quotes.
 
                     Write `\\\\` for a backslash, or use single quotes, which have no escapes."""),
-            new Wording("^found undefined alias (\\S+)$", false, "", """
+            new Wording("^found undefined alias (\\S+)$", Anchor.PROBLEM, "", """
                     The alias `*{}` has no anchor.
 
                     Define `&{}` before it, or quote a value that starts with `*`."""),
-            new Wording("(?s)^(.*)$", false, "", """
+            new Wording("(?s)^(.*)$", Anchor.PROBLEM, "", """
                     The YAML cannot be read: {}.
 
                     Check the indentation and the quotes around this place."""));
 
+    /** Which of SnakeYAML's two positions a diagnostic points at. */
+    private enum Anchor {
+        /** Where the parser noticed the problem. */
+        PROBLEM,
+        /** Where the enclosing construct starts, such as an unclosed bracket. */
+        CONTEXT_START
+    }
+
     /**
-     * What a person is told.
+     * The replacement for one message of SnakeYAML.
      *
-     * @param problem an expression for what the library says; its group stands where the text has braces
-     * @param begun whether the finding is about the place where the faulty part begins
-     * @param related what else to say about that place; empty for nothing
+     * @param pattern a regular expression for the library's message; its group replaces the braces in {@code text}
+     * @param contextNote a note to attach to the start of the enclosing construct; empty for none
+     * @param text the message, an empty line, and the fix
      */
-    private record Wording(String problem, boolean begun, String related, String text) {}
+    private record Wording(String pattern, Anchor anchor, String contextNote, String text) {}
 
     private YamlProblem() {}
 
-    /**
-     * The error as a finding. Text copied from a web page or a chat often has other spaces, which YAML takes for letters,
-     * and which nobody sees.
-     */
-    static Diagnostic of(String file, String text, MarkedYAMLException e) {
-        Span here = one(e.getProblemMark());
-        int first = Math.max(1, here.line() - NEAR);
-        List<String> lines =
-                text.lines().skip(first - 1).limit(here.line() - first + 1).toList();
+    /** Converts a syntax error to a diagnostic. */
+    static Diagnostic of(String file, String text, MarkedYAMLException error) {
+        return findUnusualSpace(file, text, characterAt(error.getProblemMark()).line())
+                .orElseGet(() -> reword(file, error));
+    }
+
+    /** Describes an error that has no position. */
+    static String describe(YAMLException error) {
+        String problem = String.valueOf(error.getMessage());
+        return problem.contains("Nesting Depth")
+                ? "Mappings and lists are nested more than " + YamlReader.MAX_DEPTH + " levels deep."
+                : "The YAML cannot be read: " + Messages.plain(problem) + ".";
+    }
+
+    /** Text copied from a web page often has spaces such as U+00A0. They look normal, but YAML reads them as letters. */
+    private static Optional<Diagnostic> findUnusualSpace(String file, String text, int errorLine) {
+        int firstLine = Math.max(1, errorLine - LOOKBACK_LINES);
+        List<String> lines = text.lines()
+                .skip(firstLine - 1)
+                .limit(errorLine - firstLine + 1)
+                .toList();
         for (int i = 0; i < lines.size(); i++) {
-            Matcher odd = ODD_SPACE.matcher(lines.get(i));
-            if (odd.lookingAt()) {
-                int column = lines.get(i).codePointCount(0, odd.start(1)) + 1;
-                var at = new Span(first + i, column, first + i, column + 1);
-                return Diagnostic.of(Code.YM101, file, at, List.of(), """
+            Matcher space = UNUSUAL_SPACE.matcher(lines.get(i));
+            if (space.lookingAt()) {
+                int column = lines.get(i).codePointCount(0, space.start(1)) + 1;
+                var span = new Span(firstLine + i, column, firstLine + i, column + 1);
+                String codePoint = "U+%04X".formatted((int) space.group(1).charAt(0));
+                return Optional.of(Diagnostic.of(Code.YM101, file, span, List.of(), """
                         The space %s stands where YAML needs an ordinary space.
 
                         Delete it, and type a space if one is missing. Text copied from a web page often has more such
-                        spaces.""", "U+%04X".formatted((int)
-                                odd.group(1).charAt(0)));
+                        spaces.""", codePoint));
             }
         }
-        String problem = Objects.requireNonNullElse(e.getProblem(), "unreadable");
-        Span begun = e.getContextMark() == null ? null : one(e.getContextMark());
+        return Optional.empty();
+    }
+
+    private static Diagnostic reword(String file, MarkedYAMLException error) {
+        String problem = Objects.requireNonNullElse(error.getProblem(), "unreadable");
+        Span contextStart = error.getContextMark() == null ? null : characterAt(error.getContextMark());
         for (Wording wording : WORDINGS) {
-            Matcher found = Pattern.compile(wording.problem).matcher(problem);
-            if (found.find()) {
-                String value = found.groupCount() == 0 ? "" : Messages.plain(found.group(1));
-                List<Diagnostic.Related> related = wording.related.isEmpty() || begun == null
+            Matcher match = Pattern.compile(wording.pattern).matcher(problem);
+            if (match.find()) {
+                String value = match.groupCount() == 0 ? "" : Messages.plain(match.group(1));
+                List<Diagnostic.Related> related = wording.contextNote.isEmpty() || contextStart == null
                         ? List.of()
-                        : List.of(new Diagnostic.Related(file, begun, wording.related));
-                Span at = wording.begun && begun != null ? begun : here;
-                String told = Messages.joined(wording.text).replace("{}", value);
-                return Diagnostic.of(Code.YM101, file, at, related, "%s", told);
+                        : List.of(new Diagnostic.Related(file, contextStart, wording.contextNote));
+                Span span = wording.anchor == Anchor.CONTEXT_START && contextStart != null
+                        ? contextStart
+                        : characterAt(error.getProblemMark());
+                String text = Messages.joined(wording.text).replace("{}", value);
+                return Diagnostic.of(Code.YM101, file, span, related, "%s", text);
             }
         }
         throw new IllegalStateException("the last wording fits every problem");
     }
 
-    /** The one character at a mark. */
-    private static Span one(@Nullable Mark mark) {
-        Span s = YamlReader.mark(mark);
-        return new Span(s.line(), s.column(), s.line(), s.column() + 1);
+    private static Span characterAt(@Nullable Mark mark) {
+        Span start = YamlReader.toSpan(mark);
+        return new Span(start.line(), start.column(), start.line(), start.column() + 1);
     }
 }

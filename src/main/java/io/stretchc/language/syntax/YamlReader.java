@@ -10,6 +10,7 @@ import io.stretchc.language.diag.Span;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,31 +26,31 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * Reads one YAML document into a tree with positions. Refuses what a configuration file does not need: duplicate keys,
- * type tags, several documents, files over {@value #MAX_CHARACTERS} characters or with a line over {@value #MAX_LINE},
- * and aliases that expand into more than {@value TreeBuilder#MAX_NODES} values.
+ * Reads one YAML document into a tree with positions. It rejects what a configuration file does not need: duplicate
+ * keys, type tags, multiple documents, more than {@value #MAX_CHARACTERS} characters, lines longer than {@value
+ * #MAX_LINE}, and aliases that expand into more than {@value TreeBuilder#MAX_NODES} values.
  */
 public final class YamlReader {
-    /** The longest text that is read. */
     public static final int MAX_CHARACTERS = 10 * 1024 * 1024;
 
-    /** The longest line that is read. The library copies a long token repeatedly: 10 MB in one line take a minute. */
-    static final int MAX_LINE = 1024 * 1024;
+    /** SnakeYAML copies a long token repeatedly, so a single line of 10 MB would take a minute. */
+    static final int MAX_LINE_LENGTH = 1024 * 1024;
 
     static final int MAX_DEPTH = 64;
 
-    private static final Pattern OLD_LINE_END = Pattern.compile("[\\x85\\u2028\\u2029]");
+    private static final Pattern LEGACY_LINE_BREAK = Pattern.compile("[\\x85\\u2028\\u2029]");
 
     private YamlReader() {}
 
-    /** Reads the document in {@code text}; {@code file} only names it in findings. */
+    /** Parses a document. The file name is used only in diagnostics. */
     public static Result<SourceDocument> read(String file, String text) {
         if (text.length() > MAX_CHARACTERS) {
             return tooLarge(file);
         }
-        Result<SourceDocument> odd = oddLine(file, text);
-        if (odd != null) {
-            return odd;
+        Optional<Result<SourceDocument>> rejection =
+                rejectLongLine(file, text).or(() -> rejectLegacyLineBreak(file, text));
+        if (rejection.isPresent()) {
+            return rejection.get();
         }
         try {
             var options = new LoaderOptions();
@@ -57,7 +58,7 @@ public final class YamlReader {
             options.setMaxAliasesForCollections(Integer.MAX_VALUE); // TreeBuilder limits the expansion instead
             options.setNestingDepthLimit(MAX_DEPTH);
             var parser = new ParserImpl(new StreamReader(new StringReader(text)), options);
-            Node node = new Composer(parser, new TextOnly(), options).getSingleNode();
+            Node node = new Composer(parser, new StringOnlyResolver(), options).getSingleNode();
             if (node == null) {
                 return failure(file, Code.YM102, Span.START, """
                         The file contains no document.
@@ -69,53 +70,54 @@ public final class YamlReader {
             return new Result<>(null, List.of(YamlProblem.of(file, text, e)));
         } catch (ReaderException e) {
             return failure(
-                    file, Code.YM101, position(text, e.getPosition()), """
+                    file, Code.YM101, positionOf(text, e.getPosition()), """
                     The character %s is not allowed in a YAML file.
 
                     Remove the character.""", "U+%04X".formatted(e.getCodePoint()));
         } catch (YAMLException e) {
-            String problem = String.valueOf(e.getMessage());
-            String why = problem.contains("Nesting Depth")
-                    ? "Mappings and lists are nested more than " + MAX_DEPTH + " levels deep."
-                    : "The YAML cannot be read: " + Messages.plain(problem) + ".";
-            return failure(file, Code.YM101, Span.START, "%s\n\nSimplify the document.", why);
+            return failure(file, Code.YM101, Span.START, "%s\n\nSimplify the document.", YamlProblem.describe(e));
         }
     }
 
-    /**
-     * Refuses a line that is too long, and a character that ends a line in YAML 1.1, which the library reads, but not in YAML
-     * 1.2 or in editors: text after it could leave a comment and become a key.
-     */
-    private static @Nullable Result<SourceDocument> oddLine(String file, String text) {
-        int number = 1;
-        for (int from = 0; from < text.length(); number++) {
-            int end = text.indexOf('\n', from);
-            int length = (end < 0 ? text.length() : end) - from;
-            if (length > MAX_LINE) {
-                var line = new Span(number, 1, number, 2);
-                return failure(file, Code.YM106, line, """
+    private static Optional<Result<SourceDocument>> rejectLongLine(String file, String text) {
+        int lineNumber = 1;
+        for (int lineStart = 0; lineStart < text.length(); lineNumber++) {
+            int end = text.indexOf('\n', lineStart);
+            int length = (end < 0 ? text.length() : end) - lineStart;
+            if (length > MAX_LINE_LENGTH) {
+                var line = new Span(lineNumber, 1, lineNumber, 2);
+                return Optional.of(failure(
+                        file, Code.YM106, line, """
                         This line has %s characters; the limit is %s.
 
                         Check that this file is a topology, and break the line.
-                        """, Messages.number(length), Messages.number(MAX_LINE));
+                        """, Messages.number(length), Messages.number(MAX_LINE_LENGTH)));
             }
-            from += length + 1;
+            lineStart += length + 1;
         }
-        Matcher end = OLD_LINE_END.matcher(text);
-        if (!end.find()) {
-            return null;
+        return Optional.empty();
+    }
+
+    /**
+     * Rejects characters that end a line in YAML 1.1, which SnakeYAML implements, but not in YAML 1.2 or in editors.
+     * With one of them, text that looks like part of a comment would be read as a key.
+     */
+    private static Optional<Result<SourceDocument>> rejectLegacyLineBreak(String file, String text) {
+        Matcher lineBreak = LEGACY_LINE_BREAK.matcher(text);
+        if (!lineBreak.find()) {
+            return Optional.empty();
         }
-        String character = "%04x".formatted((int) text.charAt(end.start()));
-        Span at = position(text, text.codePointCount(0, end.start()));
-        String upper = character.toUpperCase(Locale.ROOT);
-        return failure(file, Code.YM101, at, """
+        String lowerHex = "%04x".formatted((int) text.charAt(lineBreak.start()));
+        Span at = positionOf(text, text.codePointCount(0, lineBreak.start()));
+        String upperHex = lowerHex.toUpperCase(Locale.ROOT);
+        return Optional.of(failure(file, Code.YM101, at, """
                 The character U+%s ends a line in YAML 1.1, but not in YAML 1.2.
 
                 Remove the character; in double quotes, write it as `\\u%s`.
-                """, upper, character);
+                """, upperHex, lowerHex));
     }
 
-    /** The result for a file that is too large to read. */
+    /** Returns the result for a file that exceeds the size limit. */
     public static Result<SourceDocument> tooLarge(String file) {
         return failure(file, Code.YM106, Span.START, """
                 The file is larger than the limit of %s MB.
@@ -130,7 +132,7 @@ public final class YamlReader {
         return new Result<>(null, List.of(Diagnostic.of(code, file, span, List.of(), text, values)));
     }
 
-    static Span mark(@Nullable Mark mark) {
+    static Span toSpan(@Nullable Mark mark) {
         if (mark == null) {
             return Span.START;
         }
@@ -139,16 +141,16 @@ public final class YamlReader {
         return new Span(line, column, line, column);
     }
 
-    /** The position of the code point with this index. */
-    private static Span position(String text, int index) {
+    /** Returns the position of the code point with this index. */
+    private static Span positionOf(String text, int index) {
         String before = text.substring(0, text.offsetByCodePoints(0, index));
         int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
         int column = before.codePointCount(before.lastIndexOf('\n') + 1, before.length()) + 1;
         return new Span(line, column, line, column);
     }
 
-    /** Leaves every plain scalar as text: the reader alone decides its kind. */
-    private static final class TextOnly extends Resolver {
+    /** Keeps every unquoted scalar a string, so that {@link ScalarKind} alone decides its type. */
+    private static final class StringOnlyResolver extends Resolver {
         @Override
         protected void addImplicitResolvers() {
             // No implicit types: YAML 1.1 would turn `no` into false and `22:30` into 1350.

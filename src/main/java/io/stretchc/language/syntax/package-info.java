@@ -1,3 +1,3 @@
-/** Reads YAML text into a tree that keeps positions; plain scalars keep their text. */
+/** Parses YAML into a tree that keeps source positions and the original text of scalars. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.language.syntax;

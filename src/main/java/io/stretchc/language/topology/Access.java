@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may connect: the accounts of the topology, or an operator with its resolver.
+ * Who may connect to a cluster: the accounts of the topology, or a NATS operator with its resolver.
  *
- * @param hubs clusters of others to which the accounts are connected
- * @param operator where the accounts come from instead; null if the topology has them
+ * @param hubs external clusters to which the accounts connect as leaf nodes
+ * @param operator the operator that issues the accounts; null if the topology declares them
  */
 public record Access(
         List<AccountSpec> accounts,
@@ -21,20 +21,20 @@ public record Access(
         @Nullable String noAuthUser) {
 
     /**
-     * An operator with its resolver.
+     * A NATS operator with its account resolver.
      *
-     * @param include the file that has them; null if the topology does
-     * @param extra their settings
+     * @param include the file that configures them; null if {@code extra} does
+     * @param extra their settings, as nats-server names them
      */
     public record Operator(@Nullable String include, Setting.Block extra) {}
 
-    /** A cluster of others, to which every server connects as a leaf node. */
+    /** An external cluster, to which every server connects as a leaf node. */
     public record Hub(
             AccountName account,
             List<String> urls,
             @Nullable String credsFile) {}
 
-    /** The name of the system account, if it is declared. */
+    /** Returns the name of the system account, if one is declared. */
     public Optional<String> system() {
         return accounts.stream()
                 .filter(AccountSpec::system)
@@ -42,7 +42,7 @@ public record Access(
                 .findFirst();
     }
 
-    /** The names of the accounts that clients use: all but the system account. */
+    /** Returns the names of all accounts except the system account. */
     public List<String> served() {
         return accounts.stream()
                 .filter(a -> !a.system())
@@ -50,7 +50,7 @@ public record Access(
                 .toList();
     }
 
-    /** The sites that map subjects in a way of their own. */
+    /** Returns the sites that have subject mappings of their own. */
     public Set<SiteName> mappedSites() {
         return accounts.stream()
                 .flatMap(a -> a.mappings().stream())
@@ -59,12 +59,16 @@ public record Access(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The same with the mappings that the servers of a site apply; with null, of a site without mappings of its own. */
+    /**
+     * Returns a copy with only the subject mappings that apply in a site.
+     *
+     * @param site null for any site without mappings of its own
+     */
     public Access at(@Nullable SiteName site) {
-        return new Access(accounts.stream().map(a -> a.at(site)).toList(), hubs, operator, noAuthUser);
+        return new Access(accounts.stream().map(a -> a.forSite(site)).toList(), hubs, operator, noAuthUser);
     }
 
-    /** The user that clients without credentials become; null if none is named or the name is unknown. */
+    /** Returns the user that {@code no_auth_user} names, or null if it is unset or unknown. */
     public @Nullable UserSpec userWithoutCredentials() {
         return accounts.stream()
                 .flatMap(a -> a.users().stream())

@@ -2,9 +2,9 @@ package io.stretchc.language.topology;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** The name of an account. */
+/** The name of a NATS account. */
 public record AccountName(@JsonValue String text) {
-    /** The account of clients that are in no other one. */
+    /** The default account, for clients that belong to no other. */
     public static final AccountName GLOBAL = new AccountName("$G");
 
     @Override

@@ -2,13 +2,14 @@ package io.stretchc.language.topology;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An account with its users, exports and imports.
  *
- * @param extra further settings, as nats-server names them
+ * @param extra additional settings, as nats-server names them
  */
 public record AccountSpec(
         AccountName name,
@@ -20,7 +21,7 @@ public record AccountSpec(
         List<Import> imports,
         List<Mapping> mappings,
         Setting.Block extra) {
-    /** An account that has nothing but users. */
+    /** Creates an account that has only users. */
     public AccountSpec(AccountName name, boolean system, List<UserSpec> users) {
         this(name, system, JetStreamLimits.NONE, users, null, List.of(), List.of(), List.of(), Setting.Block.EMPTY);
     }
@@ -32,52 +33,49 @@ public record AccountSpec(
             @Nullable Bytes maxFile,
             @Nullable Integer maxStreams,
             @Nullable Integer maxConsumers) {
-        /** JetStream without limits. */
-        public static final JetStreamLimits NONE = new JetStreamLimits(true, null, null, null, null);
+        /** JetStream enabled, without limits. */
+        public static final JetStreamLimits NONE = new JetStreamLimits(/* enabled= */ true, null, null, null, null);
     }
 
-    /** Something offered to other accounts: a stream of messages or a service. */
+    /** A subject that is exported to other accounts, as either a stream or a service. */
     public record Export(@Nullable String stream, @Nullable String service, List<String> accounts) {}
 
-    /** Returns whether this is the account of clients that are in no other one. nats-server configures it apart (2.9 to 2.15). */
+    /** Returns whether this is {@code $G}, which nats-server configures outside {@code accounts} (2.9 to 2.15). */
     public boolean global() {
         return name.equals(AccountName.GLOBAL);
     }
 
-    /** What remains of the account if only the ways to log in to it are declared, since an operator has the rest. */
+    /** Returns a copy with only the CLI contexts of the users. In operator mode, nothing else may be declared. */
     public AccountSpec onlyLogins() {
-        List<UserSpec> logins = users.stream()
+        List<UserSpec> contextUsers = users.stream()
                 .filter(u -> u.context() != null)
                 .map(u -> new UserSpec(null, null, null, null, u.context(), Setting.Block.EMPTY))
                 .toList();
-        return new AccountSpec(name, system, logins);
+        return new AccountSpec(name, system, contextUsers);
     }
 
-    /** The same account with the mappings that the servers of a site apply. */
-    AccountSpec at(@Nullable SiteName site) {
-        Set<String> own = mappings.stream()
-                .filter(m -> m.site() != null && m.site().equals(site))
-                .map(Mapping::subject)
-                .collect(Collectors.toSet());
-        List<Mapping> here = mappings.stream()
-                .filter(m ->
-                        m.site() == null ? !own.contains(m.subject()) : m.site().equals(site))
+    /** Returns a copy with the mappings that apply in a site. Those of the site override general ones by subject. */
+    AccountSpec forSite(@Nullable SiteName site) {
+        Predicate<Mapping> isForThisSite = m -> m.site() != null && m.site().equals(site);
+        Set<String> overriddenSubjects =
+                mappings.stream().filter(isForThisSite).map(Mapping::subject).collect(Collectors.toSet());
+        List<Mapping> applicable = mappings.stream()
+                .filter(isForThisSite.or(m -> m.site() == null && !overriddenSubjects.contains(m.subject())))
                 .toList();
-        return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, imports, here, extra);
+        return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, imports, applicable, extra);
     }
 
-    /** The same account with other users and other further settings. */
-    public AccountSpec with(List<UserSpec> others, Setting.Block settings) {
+    public AccountSpec with(List<UserSpec> newUsers, Setting.Block newExtra) {
         return new AccountSpec(
-                name, system, jetstream, others, defaultPermissions, exports, imports, mappings, settings);
+                name, system, jetstream, newUsers, defaultPermissions, exports, imports, mappings, newExtra);
     }
 
     /**
-     * A subject that messages get instead of the one that they were published to.
+     * One destination of a subject mapping.
      *
-     * @param weight percentage of the messages
-     * @param cluster the cluster in which it applies; all of them when null
-     * @param site the site whose servers apply it, instead of the mappings of this subject for all sites; all of them when null
+     * @param weight the percentage of messages that go to this destination
+     * @param cluster the cluster in which it applies; null for all
+     * @param site the site in which it replaces the general mappings of the subject; null for a general mapping
      */
     public record Mapping(
             String subject,
@@ -86,6 +84,10 @@ public record AccountSpec(
             @Nullable String cluster,
             @Nullable SiteName site) {}
 
-    /** Something imported from another account. */
+    /**
+     * A stream or service that is imported from another account.
+     *
+     * @param to the local subject; empty to keep the exported one
+     */
     public record Import(@Nullable String stream, @Nullable String service, String account, String to) {}
 }

@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A duration as the topology writes it: Go's form, such as {@code 1h30m} or {@code 0.5s}, plus {@code d} for days. */
+/** A duration in Go's syntax, such as {@code 1h30m} or {@code 0.5s}, extended by {@code d} for days. */
 public record Age(BigDecimal nanoseconds) implements Comparable<Age> {
-    private static final Pattern PART = Pattern.compile("(\\d{1,30}(?:\\.\\d{1,30})?)(ns|us|µs|ms|s|m|h|d)");
-    private static final Map<String, Long> UNITS = Map.of(
+    private static final Pattern NUMBER_WITH_UNIT =
+            Pattern.compile("(\\d{1,30}(?:\\.\\d{1,30})?)(ns|us|µs|ms|s|m|h|d)");
+    private static final Map<String, Long> NANOS_PER_UNIT = Map.of(
             "ns", 1L,
             "us", 1_000L,
             "µs", 1_000L,
@@ -20,20 +21,20 @@ public record Age(BigDecimal nanoseconds) implements Comparable<Age> {
             "h", 3_600_000_000_000L,
             "d", 86_400_000_000_000L);
 
-    /** Reads a duration; empty if the text is not one. */
+    /** Parses a duration; empty if the text is invalid. */
     public static Optional<Age> parse(String text) {
         var sum = BigDecimal.ZERO;
-        Matcher m = PART.matcher(text);
+        Matcher part = NUMBER_WITH_UNIT.matcher(text);
         int end = 0;
-        while (m.find() && m.start() == end) {
-            sum = sum.add(new BigDecimal(m.group(1))
-                    .multiply(BigDecimal.valueOf(Objects.requireNonNull(UNITS.get(m.group(2))))));
-            end = m.end();
+        while (part.find() && part.start() == end) {
+            long nanosPerUnit = Objects.requireNonNull(NANOS_PER_UNIT.get(part.group(2)));
+            sum = sum.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(nanosPerUnit)));
+            end = part.end();
         }
         return end == 0 || end < text.length() ? Optional.empty() : Optional.of(new Age(sum.stripTrailingZeros()));
     }
 
-    /** Returns whether the duration is zero, which for the age of messages means no limit. */
+    /** Returns whether the duration is zero. As the maximum age of messages, zero means unlimited. */
     public boolean none() {
         return nanoseconds.signum() == 0;
     }

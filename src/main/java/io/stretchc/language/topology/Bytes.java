@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A number of bytes; -1 means no limit. */
 public record Bytes(long count) {
-    private static final Pattern FORM = Pattern.compile("(-1|\\d{1,18})(?: ?([KMGT])(B|I|IB)?)?");
+    private static final Pattern SIZE = Pattern.compile("(-1|\\d{1,18})(?: ?([KMGT])(B|I|IB)?)?");
 
-    /** The number of bytes of a limit; 0 if there is none. */
-    public static long limit(@Nullable Bytes given) {
-        return given == null ? 0 : Math.max(0, given.count());
+    /** Returns the value of a limit, or 0 if it is absent or unlimited. */
+    public static long limit(@Nullable Bytes limit) {
+        return limit == null ? 0 : Math.max(0, limit.count());
     }
 
     /**
@@ -20,14 +20,14 @@ public record Bytes(long count) {
      * {@code i} or {@code iB} they are powers of 1,024. Case does not matter.
      */
     public static Optional<Bytes> parse(String text) {
-        Matcher m = FORM.matcher(text.toUpperCase(Locale.ROOT));
-        if (!m.matches()) {
+        Matcher matcher = SIZE.matcher(text.toUpperCase(Locale.ROOT));
+        if (!matcher.matches()) {
             return Optional.empty();
         }
-        int power = m.group(2) == null ? 0 : "KMGT".indexOf(m.group(2)) + 1;
-        long base = m.group(3) == null ? 1000 : 1024;
+        int power = matcher.group(2) == null ? 0 : "KMGT".indexOf(matcher.group(2)) + 1;
+        long base = matcher.group(3) == null ? 1000 : 1024;
         try {
-            long count = Long.parseLong(m.group(1));
+            long count = Long.parseLong(matcher.group(1));
             for (int i = 0; i < power; i++) {
                 count = Math.multiplyExact(count, base);
             }

@@ -2,7 +2,11 @@ package io.stretchc.language.topology;
 
 import org.jspecify.annotations.Nullable;
 
-/** The settings of the cluster as a whole. */
+/**
+ * The cluster-wide settings.
+ *
+ * @param version the nats-server version; null if it is missing or invalid
+ */
 public record ClusterSpec(
         String name,
         @Nullable String domain,
@@ -11,7 +15,7 @@ public record ClusterSpec(
         RouteSeeds routes,
         Recovery recovery,
         @Nullable Boolean fencing) {
-    /** Returns whether a server needs evidence of its membership to start after a boot, which is the default. */
+    /** Returns whether a server must prove that it is still a member before it starts after a boot. On by default. */
     public boolean fenced() {
         return !Boolean.FALSE.equals(fencing);
     }

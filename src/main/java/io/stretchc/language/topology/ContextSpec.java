@@ -3,9 +3,9 @@ package io.stretchc.language.topology;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code nats} CLI context of a user; paths are on the operator's machine.
+ * The {@code nats} CLI context of a user. Its paths refer to the operator's machine.
  *
- * @param passwordEnv environment variable of the operator's shell that holds the password
+ * @param passwordEnv the environment variable of the operator's shell that holds the password
  */
 public record ContextSpec(
         String name,

@@ -6,15 +6,16 @@ import org.jspecify.annotations.Nullable;
 /** Gateways to the other clusters of a super-cluster. */
 public record GatewaySpec(boolean rejectUnknownCluster, List<Remote> clusters) {
 
-    /** The clusters other than this one. nats-server ignores its own cluster in the list (2.9 to 2.15). */
-    public List<Remote> others(String own) {
-        return clusters.stream().filter(c -> !c.name().equals(own)).toList();
+    /** Returns the remotes except the given cluster. nats-server ignores its own entry in the list (2.9 to 2.15). */
+    public List<Remote> others(String clusterName) {
+        return clusters.stream().filter(c -> !c.name().equals(clusterName)).toList();
     }
 
     /**
-     * Another cluster, with its gateway addresses as {@code host:port}.
+     * A remote cluster.
      *
-     * @param tls how this cluster connects to it; null for the settings of all gateways
+     * @param hosts its gateway addresses, as {@code host:port}
+     * @param tls the TLS settings for connecting to it; null to use those of the gateway listener
      */
     public record Remote(
             String name, List<String> hosts, @Nullable TlsBlock tls) {}

@@ -3,7 +3,7 @@ package io.stretchc.language.topology;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of its own that connects to the backbone as leaf nodes. */
+/** A separate cluster whose servers connect to the main cluster (the backbone) as leaf nodes. */
 public record LeafCluster(
         String name,
         @Nullable String domain,
@@ -16,10 +16,10 @@ public record LeafCluster(
         List<Remote> remotes) {
 
     /**
-     * A connection to the backbone.
+     * A leaf node connection to the backbone.
      *
-     * @param account account of the leaf cluster that is bound
-     * @param sites sites of the backbone to connect to; all of them when empty
+     * @param account the local account that the connection is bound to
+     * @param sites the sites of the backbone to connect to; empty for all
      * @param tls whether the connection uses the leaf cluster's {@code tls.leaf}
      */
     public record Remote(

@@ -1,12 +1,10 @@
 package io.stretchc.language.topology;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * How servers are started, stopped and reloaded, their configurations deployed, their releases installed and their stores
- * copied or set aside: manually, as local processes, or by commands given as argument lists. A missing command is a
- * manual step.
+ * How {@code apply} operates servers: manually, as local processes, or through commands. Each command is a list of
+ * arguments; if it is empty, the operation becomes a manual step.
  */
 public record Lifecycle(
         Kind kind,
@@ -18,22 +16,22 @@ public record Lifecycle(
         List<String> install,
         List<String> revert,
         List<String> setAside) {
-    /** The default: a person does everything. */
+    /** The default: every operation is a manual step. */
     public static final Lifecycle MANUAL = new Lifecycle(
             Kind.MANUAL, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     /** The placeholders that differ between servers of one host. */
-    private static final List<String> OWN = List.of("{server}", "{config}", "{store}");
+    private static final List<String> SERVER_PLACEHOLDERS = List.of("{server}", "{config}", "{store}");
 
-    /**
-     * Returns whether the commands know one server for each host: {@code stop}, or {@code start}, is the same for all servers
-     * of a host.
-     */
+    /** Returns whether {@code stop} or {@code start} cannot tell the servers of one host apart. */
     public boolean onePerHost() {
-        return kind == Kind.COMMAND
-                && Stream.of(stop, start)
-                        .anyMatch(c -> !c.isEmpty()
-                                && c.stream().noneMatch(w -> OWN.stream().anyMatch(w::contains)));
+        return kind == Kind.COMMAND && (lacksServerPlaceholder(stop) || lacksServerPlaceholder(start));
+    }
+
+    private static boolean lacksServerPlaceholder(List<String> command) {
+        return !command.isEmpty()
+                && command.stream()
+                        .noneMatch(argument -> SERVER_PLACEHOLDERS.stream().anyMatch(argument::contains));
     }
 
     /** Who starts and stops servers. */

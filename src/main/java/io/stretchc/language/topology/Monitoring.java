@@ -3,17 +3,18 @@ package io.stretchc.language.topology;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the HTTP monitoring of a server is, beside its port.
+ * The HTTP monitoring endpoint of a server. Its port is in {@link Ports}.
  *
- * @param listen address on which it listens; null for the one of clients
- * @param basePath path before those of nats-server, such as {@code /varz}
+ * @param listen the address to listen on; null for that of the client listener
+ * @param basePath the prefix of paths such as {@code /varz}; null for none
  */
 public record Monitoring(@Nullable String listen, @Nullable String basePath) {
-    /** Monitoring where nats-server has it. */
     public static final Monitoring USUAL = new Monitoring(null, null);
 
-    /** These settings, completed with those of the enclosing level. */
-    Monitoring over(Monitoring base) {
-        return new Monitoring(ServerSettings.first(listen, base.listen), ServerSettings.first(basePath, base.basePath));
+    /** Returns these settings, with the unset ones inherited from the enclosing level. */
+    Monitoring inheritFrom(Monitoring base) {
+        return new Monitoring(
+                ServerSettings.ownOrInherited(listen, base.listen),
+                ServerSettings.ownOrInherited(basePath, base.basePath));
     }
 }

@@ -4,9 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers on which streams may be placed: a server must have every tag.
+ * A named rule for where streams may be placed: on servers that have all of its tags.
  *
- * @param fallbacks placements to fall back to, in this order
+ * @param preferredSite the site in which the leaders of its streams belong; null for any
+ * @param fallbacks the placements to use after a site is lost, in order of preference
  */
 public record Placement(
         PlacementName name, List<String> tags, @Nullable SiteName preferredSite, List<PlacementName> fallbacks) {}

@@ -8,13 +8,12 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** TCP ports of a server by what they are for, always in the same order. A port that is not given is not opened. */
+/** The TCP ports of a server, in the order of {@link #PURPOSES}. A listener without a port is not opened. */
 public record Ports(Map<String, Integer> byPurpose) {
-    /** What ports are for, as the topology names it. */
+    /** The keys of {@code ports} in the topology. */
     public static final List<String> PURPOSES =
             List.of("client", "cluster", "monitor", "leaf", "gateway", "websocket", "mqtt");
 
-    /** No port given. */
     public static final Ports NONE = new Ports(Map.of());
 
     /** The ports that every server has, and their defaults. */
@@ -31,18 +30,18 @@ public record Ports(Map<String, Integer> byPurpose) {
         byPurpose = Collections.unmodifiableMap(ordered);
     }
 
-    /** These ports, completed with those of the enclosing level. */
+    /** Returns these ports, with the unset ones inherited from the enclosing level. */
     public Ports over(Ports base) {
-        var all = new HashMap<>(base.byPurpose);
-        all.putAll(byPurpose);
-        return new Ports(all);
+        var merged = new HashMap<>(base.byPurpose);
+        merged.putAll(byPurpose);
+        return new Ports(merged);
     }
 
-    /** Ports for the same purposes with other numbers. */
-    public Ports with(UnaryOperator<Integer> number) {
-        var others = new LinkedHashMap<>(byPurpose);
-        others.replaceAll((purpose, port) -> number.apply(port));
-        return new Ports(others);
+    /** Returns a copy in which each port number is replaced. */
+    public Ports with(UnaryOperator<Integer> mapper) {
+        var mapped = new LinkedHashMap<>(byPurpose);
+        mapped.replaceAll((purpose, port) -> mapper.apply(port));
+        return new Ports(mapped);
     }
 
     public int client() {

@@ -1,6 +1,6 @@
 package io.stretchc.language.topology;
 
-/** The technique by which the meta group is to get its quorum back after the loss of a site. */
+/** The declared technique for restoring the meta group's quorum after a site is lost. */
 public enum Recovery {
     AUTO,
     ARBITER,

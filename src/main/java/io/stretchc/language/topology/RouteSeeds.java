@@ -3,8 +3,8 @@ package io.stretchc.language.topology;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that every configuration lists as routes.
+ * How many servers each configuration lists as routes.
  *
- * @param perSite how many of each site; all when null
+ * @param perSite the number for each site; null for all servers (a full mesh)
  */
 public record RouteSeeds(@Nullable Integer perSite) {}

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Settings that the topology, a site or a server can give; the inner level wins, and tags add up. */
+/** Settings that can be declared for the topology, a site or a server. The innermost level wins, and tags add up. */
 public record ServerSettings(
         @Nullable String host,
         @Nullable String listen,
@@ -17,25 +17,25 @@ public record ServerSettings(
         @Nullable String syncInterval,
         List<String> tags,
         Setting.Block extra) {
-    /** These settings, completed with those of the enclosing level. */
+    /** Returns these settings, with the unset ones inherited from the enclosing level. */
     public ServerSettings over(ServerSettings base) {
         var allTags = new ArrayList<>(base.tags);
         tags.stream().filter(t -> !allTags.contains(t)).forEach(allTags::add);
         return new ServerSettings(
-                first(host, base.host),
-                first(listen, base.listen),
-                first(advertise, base.advertise),
+                ownOrInherited(host, base.host),
+                ownOrInherited(listen, base.listen),
+                ownOrInherited(advertise, base.advertise),
                 ports.over(base.ports),
-                first(storeDir, base.storeDir),
-                monitoring.over(base.monitoring),
-                limits.over(base.limits),
-                first(jetstream, base.jetstream),
-                first(syncInterval, base.syncInterval),
+                ownOrInherited(storeDir, base.storeDir),
+                monitoring.inheritFrom(base.monitoring),
+                limits.inheritFrom(base.limits),
+                ownOrInherited(jetstream, base.jetstream),
+                ownOrInherited(syncInterval, base.syncInterval),
                 allTags,
-                extra.over(base.extra));
+                extra.mergeOver(base.extra));
     }
 
-    static <T> @Nullable T first(@Nullable T mine, @Nullable T base) {
-        return mine == null ? base : mine;
+    static <T> @Nullable T ownOrInherited(@Nullable T own, @Nullable T inherited) {
+        return own == null ? inherited : own;
     }
 }

@@ -3,10 +3,10 @@ package io.stretchc.language.topology;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server, an arbiter or a stand-in as written in the topology.
+ * A server, an arbiter or a stand-in, as declared in the topology.
  *
- * @param name of a stand-in, that of the server for which it is kept ready in a different site
- * @param generation how many times it was lost for good and came back empty under a new name
+ * @param name for a stand-in, the name of the server in another site that it can replace
+ * @param generation how often the server was permanently lost and replaced by an empty one with a new name
  */
 public record ServerSpec(
         ServerName name,
@@ -15,12 +15,12 @@ public record ServerSpec(
         @Nullable String region,
         @Nullable String unique,
         ServerSettings settings) {
-    /** The name in this generation: {@code us_1}, then {@code us_1.1}, {@code us_1.2}. */
+    /** Returns the name for a generation: {@code us_1}, then {@code us_1.1}, {@code us_1.2}. */
     public ServerName nameIn(int anyGeneration) {
         return anyGeneration == 0 ? name : new ServerName(name.text() + "." + anyGeneration);
     }
 
-    /** The name under which the server runs now. */
+    /** Returns the name for the declared generation. */
     public ServerName currentName() {
         return nameIn(generation);
     }

@@ -1,60 +1,60 @@
 package io.stretchc.language.topology;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A free-form setting of nats-server, as the author of the topology wrote it. */
+/** The value of a free-form nats-server setting, as written under {@code extra} in the topology. */
 public sealed interface Setting {
-    /** A text. */
+    /** A string. */
     record Text(String value) implements Setting {}
 
     /** A number or boolean, exactly as written. */
     record Literal(String value) implements Setting {}
 
-    /** A reference to an environment variable of the server; the way to give a secret. */
+    /** A reference to an environment variable of the server, which keeps secrets out of the topology. */
     record Variable(String name) implements Setting {}
 
     /** A list. */
     record Many(List<Setting> items) implements Setting {}
 
-    /** A block of named settings in the order of the topology. */
+    /** A block of named settings, in the order of the topology. */
     record Block(List<Named> entries) implements Setting {
-        /** No settings. */
         public static final Block EMPTY = new Block(List.of());
 
-        /**
-         * The setting with this name, or null. Case does not matter, since nats-server compares names in lower case.
-         */
+        /** Returns the setting with this name, or null. Like nats-server, it ignores case. */
         public @Nullable Setting get(String name) {
-            for (Named n : entries) {
-                if (n.name().equalsIgnoreCase(name)) {
-                    return n.value();
+            for (Named entry : entries) {
+                if (entry.name().equalsIgnoreCase(name)) {
+                    return entry.value();
                 }
             }
             return null;
         }
 
-        /** The block with this name; an empty one if there is none. */
+        /** Returns the nested block with this name, or an empty one. */
         public Block block(String name) {
             return get(name) instanceof Block block ? block : EMPTY;
         }
 
-        /** This block merged over another: blocks present on both sides are merged, other settings are replaced. */
-        public Block over(Block base) {
-            var merged = new java.util.ArrayList<Named>();
-            for (Named n : base.entries) {
-                Setting mine = get(n.name());
-                if (mine instanceof Block a && n.value() instanceof Block b) {
-                    merged.add(new Named(n.name(), a.over(b)));
+        /** Merges this block over another. Nested blocks on both sides are merged; otherwise this side wins. */
+        public Block mergeOver(Block base) {
+            var merged = new ArrayList<Named>();
+            for (Named inherited : base.entries) {
+                Setting own = get(inherited.name());
+                if (own == null) {
+                    merged.add(inherited);
+                } else if (own instanceof Block ownBlock && inherited.value() instanceof Block inheritedBlock) {
+                    merged.add(new Named(inherited.name(), ownBlock.mergeOver(inheritedBlock)));
                 } else {
-                    merged.add(mine == null ? n : new Named(n.name(), mine));
+                    merged.add(new Named(inherited.name(), own));
                 }
             }
-            entries.stream().filter(n -> base.get(n.name()) == null).forEach(merged::add);
+            entries.stream().filter(entry -> base.get(entry.name()) == null).forEach(merged::add);
             return new Block(merged);
         }
     }
 
-    /** A name with its value. */
+    /** An entry of a block. */
     record Named(String name, Setting value) {}
 }

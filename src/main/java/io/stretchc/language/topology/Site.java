@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data centre.
+ * A data centre with its servers and standbys.
  *
- * @param preferredLeader whether the meta leader belongs here while everything is healthy
- * @param replacements how many generations of replacement configurations are kept ready
+ * @param preferredLeader whether the meta leader belongs here while the cluster is healthy
+ * @param replacements for how many future generations of its servers configurations are compiled
  */
 public record Site(
         SiteName name,
@@ -21,13 +21,13 @@ public record Site(
         List<ServerSpec> standIns,
         int replacements) {
 
-    /** The same site with other servers; without any, it keeps nothing ready either. */
-    public Site with(List<ServerSpec> others) {
-        return others.isEmpty()
-                ? new Site(name, dc, region, preferredLeader, defaults, others, List.of(), List.of(), 0)
-                : new Site(name, dc, region, preferredLeader, defaults, others, arbiters, standIns, replacements);
+    /** Returns a copy with other servers. A site without servers has no standbys either. */
+    public Site with(List<ServerSpec> newServers) {
+        return newServers.isEmpty()
+                ? new Site(name, dc, region, preferredLeader, defaults, newServers, List.of(), List.of(), 0)
+                : new Site(name, dc, region, preferredLeader, defaults, newServers, arbiters, standIns, replacements);
     }
-    /** The tag that all of its servers have, and no others; empty if there is none. */
+    /** Returns the tag that identifies the servers of this site, if it declares {@code dc} or {@code region}. */
     public Optional<String> tag() {
         return dc != null
                 ? Optional.of("dc:" + dc)

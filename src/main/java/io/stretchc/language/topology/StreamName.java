@@ -5,12 +5,16 @@ import java.util.List;
 
 /** The name of a stream, unique within its account. */
 public record StreamName(@JsonValue String text) {
-    /** The subjects of the bucket that a stream with this name is for the client libraries; none for another name. */
+    /** Returns the subjects that clients expect of a key-value or object bucket with this name; none for others. */
     public List<String> bucket() {
         String bucket = text.substring(text.indexOf('_') + 1);
-        return text.startsWith("KV_")
-                ? List.of("$KV." + bucket + ".>")
-                : text.startsWith("OBJ_") ? List.of("$O." + bucket + ".C.>", "$O." + bucket + ".M.>") : List.of();
+        if (text.startsWith("KV_")) {
+            return List.of("$KV." + bucket + ".>");
+        }
+        if (text.startsWith("OBJ_")) {
+            return List.of("$O." + bucket + ".C.>", "$O." + bucket + ".M.>");
+        }
+        return List.of();
     }
 
     @Override

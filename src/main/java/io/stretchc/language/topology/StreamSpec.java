@@ -6,10 +6,9 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream as declared.
+ * A stream as declared in the topology.
  *
- * @param placement where its replicas may be placed; anywhere when null
- * @param config the rest of its configuration
+ * @param placement where its replicas may be placed; null for anywhere
  */
 public record StreamSpec(
         StreamName name,
@@ -18,9 +17,9 @@ public record StreamSpec(
         @Nullable PlacementName placement,
         Config config) {
     /**
-     * Fields of the JetStream stream API; null means the server's default.
+     * The other fields of a JetStream stream configuration. Null means the server's default.
      *
-     * @param statedKeys the keys that the topology writes for the stream, which tell a stated default from an omitted key
+     * @param statedKeys the keys that are written in the topology, to tell an explicit default from an omitted key
      */
     public record Config(
             @Nullable String description,
@@ -51,7 +50,7 @@ public record StreamSpec(
             SortedMap<String, String> metadata,
             SortedSet<String> statedKeys) {
 
-        /** The streams that it copies, as a mirror or by its sources. */
+        /** Returns the mirrored stream, or else the sources. */
         public List<Origin> origins() {
             return mirror == null ? sources : List.of(mirror);
         }
@@ -79,6 +78,6 @@ public record StreamSpec(
     /** The subject prefixes under which a stream of another account is imported. */
     public record External(@Nullable String api, @Nullable String deliver) {}
 
-    /** A mapping of one subject to another. */
+    /** A subject transform, or the {@code republish} rule of a stream. */
     public record Rewrite(@Nullable String src, String dest, boolean headersOnly) {}
 }

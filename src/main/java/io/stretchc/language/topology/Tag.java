@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -7,68 +8,66 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Server tags as nats-server compares them: in lower case (all versions convert both sides). */
+/** The rules by which nats-server matches placement tags against server tags. All versions ignore case. */
 public final class Tag {
-    /**
-     * The tag of a server that is a member of the meta group like any other but is never given a stream (2.9 to 2.15).
-     */
+    /** Marks a server that votes in the meta group but is never assigned a stream (2.9 to 2.15). */
     public static final String NO_STREAMS = "!jetstream";
 
     private Tag() {}
 
-    /** The form in which tags are compared. Letters are converted one by one, as Go does. */
+    /** Trims a tag and converts it to lower case. Like Go, it converts each code point regardless of its context. */
     public static String fold(String tag) {
         int from = 0;
         int to = tag.length();
-        while (from < to && blank(tag.charAt(from))) {
+        while (from < to && isWhitespace(tag.charAt(from))) {
             from++;
         }
-        while (to > from && blank(tag.charAt(to - 1))) {
+        while (to > from && isWhitespace(tag.charAt(to - 1))) {
             to--;
         }
-        var folded = new StringBuilder(to - from);
+        var normalized = new StringBuilder(to - from);
         for (int i = from; i < to; i = tag.offsetByCodePoints(i, 1)) {
-            folded.appendCodePoint(Character.toLowerCase(tag.codePointAt(i)));
+            normalized.appendCodePoint(Character.toLowerCase(tag.codePointAt(i)));
         }
-        return folded.toString();
+        return normalized.toString();
     }
 
-    /** The tags as a server compares them: in lower case, sorted, and each once. */
+    /** Returns the normalized tags, sorted and without duplicates. */
     public static List<String> folded(List<String> tags) {
         return List.copyOf(new TreeSet<>(tags.stream().map(Tag::fold).toList()));
     }
 
-    /** Returns whether two lists of tags are the same for a server. */
+    /** Returns whether two lists are equal, ignoring case, order and duplicates. */
     public static boolean same(List<String> one, List<String> other) {
         return one.equals(other) || folded(one).equals(folded(other));
     }
 
-    /** Returns whether two lists are the same but for the tag that keeps streams away. */
+    /** Returns whether two lists are equivalent if {@code !jetstream} is ignored. */
     public static boolean sameOpen(List<String> one, List<String> other) {
-        return open(one).equals(open(other));
+        return withoutNoStreamsTag(one).equals(withoutNoStreamsTag(other));
     }
 
-    private static List<String> open(List<String> tags) {
+    private static List<String> withoutNoStreamsTag(List<String> tags) {
         return folded(tags).stream().filter(t -> !t.equals(NO_STREAMS)).toList();
     }
 
-    private static boolean blank(char c) {
+    private static boolean isWhitespace(char c) {
         return Character.isSpaceChar(c) || (c >= '\t' && c <= '\r') || c == '\u0085';
     }
 
     /**
-     * Returns whether streams with these placement tags can be placed on a server: it has every one of them and none
-     * that is excluded as {@code !tag} (2.12 and later), and it takes streams at all.
+     * Returns whether a server is eligible for a placement: it has every required tag, none that is excluded as {@code
+     * !tag} (2.12 and later), and not {@code !jetstream}.
      */
-    public static boolean matches(List<String> serverTags, List<String> wanted) {
-        List<String> have = serverTags.stream().map(Tag::fold).toList();
-        if (have.contains(NO_STREAMS)) {
+    public static boolean matches(List<String> serverTags, List<String> placementTags) {
+        List<String> normalizedServerTags = serverTags.stream().map(Tag::fold).toList();
+        if (normalizedServerTags.contains(NO_STREAMS)) {
             return false;
         }
-        for (String tag : wanted) {
-            String folded = fold(tag);
-            boolean excluded = folded.startsWith("!");
-            if (have.contains(excluded ? folded.substring(1) : folded) == excluded) {
+        for (String tag : placementTags) {
+            String normalized = fold(tag);
+            boolean isExclusion = normalized.startsWith("!");
+            if (normalizedServerTags.contains(isExclusion ? normalized.substring(1) : normalized) == isExclusion) {
                 return false;
             }
         }
@@ -76,56 +75,61 @@ public final class Tag {
     }
 
     /**
-     * The servers that can take a replica of a stream besides those that stay: they have its tags, and each a unique tag of its
-     * own.
+     * Returns the servers that can take additional replicas of a stream together. Each matches the placement, and has a
+     * unique tag that differs from those of the other candidates and of the kept replicas.
      *
-     * @param servers those to choose from
-     * @param stay those that have a replica, and keep it
-     * @param tags the tags of a server
+     * @param kept the servers that keep their replica
      */
     public static List<ServerName> candidates(
             Collection<ServerName> servers,
-            Collection<ServerName> stay,
-            List<String> wanted,
+            Collection<ServerName> kept,
+            List<String> placementTags,
             String uniquePrefix,
-            Function<ServerName, List<String>> tags) {
-        var seen = new HashSet<String>();
-        stay.forEach(n -> unique(tags.apply(n), uniquePrefix, n).ifPresent(seen::add));
-        return servers.stream()
-                .filter(n -> !stay.contains(n) && matches(tags.apply(n), wanted))
-                .filter(n ->
-                        unique(tags.apply(n), uniquePrefix, n).filter(seen::add).isPresent())
-                .toList();
+            Function<ServerName, List<String>> tagsOf) {
+        var usedUniqueValues = new HashSet<String>();
+        kept.forEach(
+                server -> unique(tagsOf.apply(server), uniquePrefix, server).ifPresent(usedUniqueValues::add));
+        var candidates = new ArrayList<ServerName>();
+        for (ServerName server : servers) {
+            if (kept.contains(server) || !matches(tagsOf.apply(server), placementTags)) {
+                continue;
+            }
+            Optional<String> uniqueValue = unique(tagsOf.apply(server), uniquePrefix, server);
+            if (uniqueValue.isPresent() && usedUniqueValues.add(uniqueValue.get())) {
+                candidates.add(server);
+            }
+        }
+        return List.copyOf(candidates);
     }
 
     /**
-     * Returns whether a tag can be lent to a server. A tag that identifies a server (the unique tag) or locates it
-     * ({@code dc}, {@code region}) cannot, nor can an excluding one ({@code !tag}, 2.12).
+     * Returns whether a server may be given this tag temporarily. That excludes tags that identify a server (the unique
+     * tag), locate it ({@code dc}, {@code region}), or are exclusions ({@code !tag}, 2.12).
      */
     public static boolean lendable(String tag, String uniquePrefix) {
-        String folded = fold(tag);
-        return !folded.startsWith("dc:")
-                && !folded.startsWith("region:")
-                && !folded.startsWith("!")
-                && !isUnique(folded, uniquePrefix);
+        String normalized = fold(tag);
+        return !normalized.startsWith("dc:")
+                && !normalized.startsWith("region:")
+                && !normalized.startsWith("!")
+                && !isUnique(normalized, uniquePrefix);
     }
 
     /**
-     * Returns whether a placement tag switches the unique tag off for its streams: it starts with the unique prefix, also as an
-     * excluding tag, {@code !unique:us_1} (2.12).
+     * Returns whether a placement tag disables the uniqueness check for its streams. Any tag with the unique prefix
+     * does, even an exclusion such as {@code !unique:us_1} (2.12).
      */
     public static boolean disablesUnique(String placementTag, String uniquePrefix) {
         return isUnique(fold(placementTag).replaceFirst("^!", ""), uniquePrefix);
     }
 
-    /** Returns whether a tag has the prefix of the unique tag; an empty prefix means that the cluster has no unique tag. */
+    /** Returns whether a tag has the unique prefix. An empty prefix means that the cluster has no unique tag. */
     public static boolean isUnique(String tag, String uniquePrefix) {
         return !uniquePrefix.isEmpty() && fold(tag).startsWith(fold(uniquePrefix));
     }
 
     /**
-     * The value that no other replica of a stream may have: the server's tag with the unique prefix, or its name in a cluster
-     * without a unique tag. Empty if the server has no such tag and so is never given a replica.
+     * Returns the value that must differ between the replicas of a stream: the server's unique tag, or its name if the
+     * cluster has no unique tag. Empty if the server lacks the tag, in which case it is never assigned a replica.
      */
     public static Optional<String> unique(List<String> serverTags, String uniquePrefix, ServerName server) {
         return uniquePrefix.isEmpty()

@@ -4,15 +4,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** TLS by the kind of connection that it is for; a kind without a block has none. */
+/** The TLS settings for each kind of connection. A kind without a block does not use TLS. */
 public record Tls(Map<String, TlsBlock> blocks) {
-    /** The kinds of connections, as the topology names them. */
+    /** The keys of {@code tls} in the topology. */
     public static final List<String> KINDS = List.of("client", "cluster", "leaf", "gateway", "websocket");
 
-    /** No TLS anywhere. */
     public static final Tls NONE = new Tls(Map.of());
 
-    /** The block of a kind of connection; null if that has no TLS. */
+    /** Returns the settings for a kind of connection, or null if it does not use TLS. */
     public @Nullable TlsBlock of(String kind) {
         return blocks.get(kind);
     }

@@ -2,7 +2,7 @@ package io.stretchc.language.topology;
 
 import org.jspecify.annotations.Nullable;
 
-/** TLS for one kind of connection; files are given by path. */
+/** The TLS settings for one kind of connection. Files are given by their path on the server. */
 public record TlsBlock(
         String certFile,
         String keyFile,

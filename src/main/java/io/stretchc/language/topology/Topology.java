@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reviewed file: the cluster, its sites and servers, who may connect, and where streams are placed. Holds what its
- * author wrote; {@code resolve} fills in the defaults.
+ * The content of a topology file: the cluster, its sites and servers, who may connect, and where streams are placed. It
+ * holds what the user wrote; the compiler resolves inherited and derived settings.
  *
- * @param leafAccount account that leaf nodes without credentials join
- * @param accepted codes of warnings and hints that the author accepts
+ * @param leafAccount the account that leaf nodes without credentials join
+ * @param accepted the codes of the warnings and hints that the user has accepted
  */
 public record Topology(
         ClusterSpec cluster,
@@ -26,17 +26,15 @@ public record Topology(
         Lifecycle lifecycle,
         List<String> accepted) {
 
-    /** The site of this name. */
     public Optional<Site> site(@Nullable SiteName name) {
         return sites.stream().filter(s -> s.name().equals(name)).findFirst();
     }
 
-    /** The placement of this name. */
     public Optional<Placement> placement(@Nullable PlacementName name) {
         return placements.stream().filter(p -> p.name().equals(name)).findFirst();
     }
 
-    /** The fallbacks of the placement of this name, in their order. */
+    /** Returns the fallbacks of a placement in order of preference, without undeclared ones. */
     public List<Placement> fallbacks(@Nullable PlacementName name) {
         return placement(name).stream()
                 .flatMap(p -> p.fallbacks().stream())
@@ -44,35 +42,33 @@ public record Topology(
                 .toList();
     }
 
-    /** The tags that servers need for replicas of this stream. */
+    /** Returns the tags that a server needs to hold a replica of the stream. */
     public List<String> tags(StreamSpec stream) {
         return placement(stream.placement()).map(Placement::tags).orElse(List.of());
     }
 
-    /** The site in which a server with these tags is, if they say so. */
+    /** Returns the site that a server's {@code dc} or {@code region} tag identifies. */
     public Optional<SiteName> siteOf(List<String> serverTags) {
-        List<String> folded = Tag.folded(serverTags);
+        List<String> normalized = Tag.folded(serverTags);
         return sites.stream()
-                .filter(s -> s.tag().map(Tag::fold).filter(folded::contains).isPresent())
+                .filter(s -> s.tag().map(Tag::fold).filter(normalized::contains).isPresent())
                 .map(Site::name)
                 .findFirst();
     }
 
-    /** The same topology with its servers in other sites. */
-    public Topology with(List<Site> others) {
-        return with(others, streams);
+    public Topology with(List<Site> newSites) {
+        return withSitesAndStreams(newSites, streams);
     }
 
-    /** The same topology with other streams. */
-    public Topology withStreams(Collection<StreamSpec> others) {
-        return with(sites, List.copyOf(others));
+    public Topology withStreams(Collection<StreamSpec> newStreams) {
+        return withSitesAndStreams(sites, List.copyOf(newStreams));
     }
 
-    private Topology with(List<Site> others, List<StreamSpec> streams) {
+    private Topology withSitesAndStreams(List<Site> newSites, List<StreamSpec> streams) {
         return new Topology(
                 cluster,
                 defaults,
-                others,
+                newSites,
                 placements,
                 access,
                 leafAccount,

@@ -1,12 +1,12 @@
 package io.stretchc.language.topology;
 
 /**
- * The tag whose value must differ between the replicas of a stream.
+ * The server tag whose value must differ between the replicas of a stream.
  *
- * @param prefix the prefix, such as {@code unique:}, the same on every server; empty if there is no such tag
- * @param generated whether each server gets such a tag made from its name, or must bring its own
+ * @param prefix such as {@code unique:}; empty if the cluster has no unique tag
+ * @param generated whether the compiler derives each server's tag from its name; otherwise the user declares it
  */
 public record UniqueTag(String prefix, boolean generated) {
     /** No unique tag: replicas can be on any servers. */
-    public static final UniqueTag NONE = new UniqueTag("", false);
+    public static final UniqueTag NONE = new UniqueTag("", /* generated= */ false);
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user, identified by name and password or by a public nkey.
  *
- * @param extra further settings, as nats-server names them
+ * @param extra additional settings, as nats-server names them
  */
 public record UserSpec(
         @Nullable String user,
@@ -14,18 +14,20 @@ public record UserSpec(
         @Nullable Permissions permissions,
         @Nullable ContextSpec context,
         Setting.Block extra) {
-    /** What tells the user from others: its name or its nkey. */
+    /** Returns the user name, or else the nkey. */
     public String id() {
         return String.valueOf(user == null ? nkey : user);
     }
 
-    /** The environment variable of the operator's shell that holds the password; null if none does. */
+    /** Returns the environment variable of the operator's shell that holds the password, or null. */
     public @Nullable String passwordVariable() {
-        String own = context == null ? null : context.passwordEnv();
-        return own == null && password instanceof Password.Environment e ? e.variable() : own;
+        String declared = context == null ? null : context.passwordEnv();
+        return declared == null && password instanceof Password.Environment environment
+                ? environment.variable()
+                : declared;
     }
 
-    /** Returns whether a password alone identifies the user: a token, beside which there are no users. */
+    /** Returns whether this is token authentication: a password without a name. It excludes all other users. */
     public boolean token() {
         return user == null && nkey == null && password != null;
     }

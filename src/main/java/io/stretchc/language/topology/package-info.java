@@ -1,6 +1,3 @@
-/**
- * The topology as its author wrote it: records without positions and without defaults filled in. Names have their own
- * {@code equals} and {@code hashCode}: Java links those of a record at their first use, which makes every start slower.
- */
+/** The model of a topology file: immutable records without source positions, before inherited settings are resolved. */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.language.topology;

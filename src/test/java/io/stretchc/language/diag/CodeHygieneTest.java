@@ -31,7 +31,7 @@ class CodeHygieneTest {
     private static final Pattern REPORTED = Pattern.compile("\\bCode\\.(\\w+)");
 
     /** Codes about files rather than their contents: their examples are commands. */
-    private static final Set<Code> ABOUT_FILES = EnumSet.of(Code.FS101, Code.FS102, Code.FS103, Code.FS104, Code.YM106);
+    private static final Set<Code> FILE_CODES = EnumSet.of(Code.FS101, Code.FS102, Code.FS103, Code.FS104, Code.YM106);
 
     @Test
     void everyCodeHasAPageAndEveryPageACode() throws IOException {
@@ -60,14 +60,14 @@ class CodeHygieneTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPageBeginsWithTheCodesTitleAndSeverity(Code code) throws IOException {
+    void codePageStartsWithTitleAndSeverity(Code code) throws IOException {
         assertThat(page(code))
                 .startsWith("# " + code + ": " + code.title(), code.severity().toString(), "");
     }
 
     @ParameterizedTest
     @EnumSource
-    void aPageHasAnExampleAndSaysWhatToDo(Code code) throws IOException {
+    void codePageHasAnExampleAndARemedy(Code code) throws IOException {
         assertThat(page(code))
                 .containsSubsequence("", "Example", "", "What to do")
                 .doesNotContainSequence("", "");
@@ -81,7 +81,7 @@ class CodeHygieneTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"FS103", "TP111"})
-    void whatIsNoErrorCanBeAcceptedAndThePageSaysHow(Code code) throws IOException {
+    void codePageExplainsAcceptUnlessTheCodeIsAnError(Code code) throws IOException {
         boolean acceptable = code.severity() != Severity.ERROR;
 
         assertThat(page(code).stream().anyMatch(l -> l.contains("accept: [{ code: " + code + ", reason: \"")))
@@ -90,11 +90,11 @@ class CodeHygieneTest {
 
     @ParameterizedTest
     @EnumSource
-    void theExampleIsFoundFaultWithForThisCode(Code code) throws IOException {
-        if (ABOUT_FILES.contains(code)) {
+    void exampleOnACodePageTriggersThatCode(Code code) throws IOException {
+        if (FILE_CODES.contains(code)) {
             assertThat(example(code)).contains("stretchc ");
         } else {
-            assertThat(findings(example(code))).contains(code);
+            assertThat(reportedCodes(example(code))).contains(code);
         }
     }
 
@@ -109,7 +109,7 @@ class CodeHygieneTest {
                 .stripIndent();
     }
 
-    private static List<Code> findings(String yaml) throws IOException {
+    private static List<Code> reportedCodes(String yaml) throws IOException {
         Result<SourceDocument> read = YamlReader.read("topology.yaml", yaml);
         var all = new ArrayList<>(read.diagnostics());
         SourceDocument document = read.value();

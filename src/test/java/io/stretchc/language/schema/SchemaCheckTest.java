@@ -16,7 +16,7 @@ class SchemaCheckTest {
     private static final SchemaCheck CHECK = new SchemaCheck(Topologies.schema());
 
     @Test
-    void aTopologyOfTheSchemaHasNoFindings() {
+    void validTopologyHasNoDiagnostics() {
         assertThat(check(Topologies.STRETCH)).isEmpty();
     }
 
@@ -35,13 +35,13 @@ class SchemaCheckTest {
                 "{ name: s, defaults: { tags: [1, 2.10, true] } }",
                 "{ name: s, defaults: { store_dir: 7 } }"
             })
-    void aPlainNumberOrBooleanWhereTextIsWantedIsThatText(String site) {
-        assertThat(check(with("sites:\n  - " + site))).isEmpty();
+    void unquotedNumberOrBooleanIsAcceptedAsAString(String site) {
+        assertThat(check(topologyWith("sites:\n  - " + site))).isEmpty();
     }
 
     @Test
-    void theTextIsTheOneThatWasWritten() {
-        var topology = Topologies.read(with("sites: [{ name: 2.10, dc: 010, region: 1e3 }]"));
+    void unquotedNumberKeepsItsSpellingAsAString() {
+        var topology = Topologies.read(topologyWith("sites: [{ name: 2.10, dc: 010, region: 1e3 }]"));
 
         assertThat(topology.sites().get(0).name().text()).isEqualTo("2.10");
         assertThat(topology.sites().get(0).dc()).isEqualTo("010");
@@ -50,7 +50,7 @@ class SchemaCheckTest {
 
     @ParameterizedTest
     @CsvSource({"2, SC105", "-2.10, SC105", "2.1e0, SC105", "latest, SC105", "~, SC102", "[2], SC102", "{a: 1}, SC102"})
-    void aVersionThatIsNoneIsRefusedEvenIfItIsANumber(String version, Code code) {
+    void invalidVersionIsRejectedEvenIfItIsANumber(String version, Code code) {
         String yaml = "format: 1\ncluster: { name: C, server_version: " + version + " }\nsites: [{ name: s }]\n";
 
         assertThat(check(yaml)).extracting(Diagnostic::code).containsExactly(code);
@@ -58,38 +58,38 @@ class SchemaCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10", "2.10.27", "\"2.10\"", "'2.15.1'"})
-    void aVersionMayBeWrittenWithAndWithoutQuotes(String version) {
+    void versionIsAcceptedWithAndWithoutQuotes(String version) {
         String yaml = "format: 1\ncluster: { name: C, server_version: " + version + " }\nsites: [{ name: s }]\n";
 
         assertThat(check(yaml)).isEmpty();
     }
 
     @Test
-    void consumersAreSaidToBeUnmanaged() {
-        assertThat(check(with("sites: [{ name: s }]\nstreams: [{ name: S, account: A, consumers: [] }]")))
+    void consumersKeyIsReportedAsUnmanaged() {
+        assertThat(check(topologyWith("sites: [{ name: s }]\nstreams: [{ name: S, account: A, consumers: [] }]")))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.fix()).contains("does not manage consumers"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-5", "1.5", "1e-3", "1e999999999", "10 PB", "10GBB", "0x10", "010"})
-    void aSizeThatIsNoneIsRefusedEvenIfItIsANumber(String size) {
-        assertThat(check(with("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
+    void invalidSizeIsRejectedEvenIfItIsANumber(String size) {
+        assertThat(check(topologyWith("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
                 .extracting(Diagnostic::code)
                 .containsExactly(Code.SC105);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "0", "1024", "10GB", "\"10 GiB\"", "2Mi"})
-    void aSizeMayBeANumberOrHaveAUnit(String size) {
-        assertThat(check(with("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
+    void sizeIsAcceptedWithAndWithoutAUnit(String size) {
+        assertThat(check(topologyWith("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2; include evil.conf", "2 }", "1e3", "-1", "\"\"", "2x", "$TIMEOUT", "0x10", "1.", "true"})
-    void aTlsTimeoutIsANumberOfSecondsOrADuration(String timeout) {
-        assertThat(check(with("sites: [{ name: s }]\ntls: { client: { cert_file: c, key_file: k, timeout: '"
+    void malformedTlsTimeoutIsRejected(String timeout) {
+        assertThat(check(topologyWith("sites: [{ name: s }]\ntls: { client: { cert_file: c, key_file: k, timeout: '"
                         + timeout.replace("\"", "") + "' } }")))
                 .extracting(Diagnostic::code)
                 .containsExactly(Code.SC105);
@@ -97,9 +97,9 @@ class SchemaCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "0.5", "5s", "1.5s", "500ms", "'2'"})
-    void aTlsTimeoutMayBeWrittenEitherWay(String timeout) {
-        assertThat(check(with("sites: [{ name: s }]\ntls: { client: { cert_file: c, key_file: k, timeout: " + timeout
-                        + " } }")))
+    void tlsTimeoutIsAcceptedAsSecondsOrDuration(String timeout) {
+        assertThat(check(topologyWith("sites: [{ name: s }]\ntls: { client: { cert_file: c, key_file: k, timeout: "
+                        + timeout + " } }")))
                 .isEmpty();
     }
 
@@ -112,28 +112,30 @@ class SchemaCheckTest {
         "acounts, accounts",
         "tsl, tls"
     })
-    void aSlipOfAKeyGetsTheOneThatIsMeant(String typed, String meant) {
-        Diagnostic d = only(check(with("sites: [{ name: s }]\n" + typed + ": []")));
+    void mistypedKeyGetsASuggestion(String typed, String suggestion) {
+        Diagnostic diagnostic = only(check(topologyWith("sites: [{ name: s }]\n" + typed + ": []")));
 
-        assertThat(d.code()).isEqualTo(Code.SC101);
-        assertThat(d.fix()).contains("Did you mean `" + meant + "`?");
+        assertThat(diagnostic.code()).isEqualTo(Code.SC101);
+        assertThat(diagnostic.fix()).contains("Did you mean `" + suggestion + "`?");
     }
 
     @Test
-    void anUnknownKeyLikeNoOtherGetsTheList() {
-        Diagnostic d = only(check(with("sites: [{ name: s, zzzzzz: 1 }]")));
+    void unknownKeyWithoutACloseMatchGetsTheListOfKeys() {
+        Diagnostic diagnostic = only(check(topologyWith("sites: [{ name: s, zzzzzz: 1 }]")));
 
-        assertThat(d.fix()).contains("name", "dc", "servers", "arbiters").doesNotContain("Did you mean");
+        assertThat(diagnostic.fix())
+                .contains("name", "dc", "servers", "arbiters")
+                .doesNotContain("Did you mean");
     }
 
     @ParameterizedTest
     @CsvSource({"s2x, s2", "S2, s2", "nonne, none"})
-    void aSlipOfAChoiceGetsTheOneThatIsMeant(String typed, String meant) {
-        Diagnostic d = only(
-                check(with("sites: [{ name: s }]\nstreams: [{ name: s, account: A, compression: " + typed + " }]")));
+    void mistypedEnumValueGetsASuggestion(String typed, String suggestion) {
+        Diagnostic diagnostic = only(check(
+                topologyWith("sites: [{ name: s }]\nstreams: [{ name: s, account: A, compression: " + typed + " }]")));
 
-        assertThat(d.code()).isEqualTo(Code.SC104);
-        assertThat(d.fix()).contains("Did you mean `" + meant + "`?");
+        assertThat(diagnostic.code()).isEqualTo(Code.SC104);
+        assertThat(diagnostic.fix()).contains("Did you mean `" + suggestion + "`?");
     }
 
     @ParameterizedTest
@@ -158,73 +160,74 @@ class SchemaCheckTest {
                 "sites: [{ name: s, servers: [{ name: n, ports: { client: 0 } }] }]|SC105",
                 "sites: [{ name: s, servers: [{ name: n, ports: { client: 99999999999999999999999999999999 } }] }]|SC105"
             })
-    void everyKindOfFaultHasItsCode(String sites, Code code) {
-        assertThat(check(with(sites))).extracting(Diagnostic::code).containsExactly(code);
+    void eachKindOfViolationHasItsCode(String sites, Code code) {
+        assertThat(check(topologyWith(sites))).extracting(Diagnostic::code).containsExactly(code);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{ include: resolver.conf, extra: { resolver: none } }"})
-    void anOperatorIsGivenInExactlyOneWay(String operator) {
-        Diagnostic d = only(check(with("sites: [{ name: s }]\noperator: " + operator)));
+    void operatorNeedsExactlyOneOfIncludeAndExtra(String operator) {
+        Diagnostic diagnostic = only(check(topologyWith("sites: [{ name: s }]\noperator: " + operator)));
 
-        assertThat(d.code()).isEqualTo(Code.SC106);
-        assertThat(d.fix()).contains("`include`", "`extra`");
+        assertThat(diagnostic.code()).isEqualTo(Code.SC106);
+        assertThat(diagnostic.fix()).contains("`include`", "`extra`");
     }
 
     @Test
-    void aKeywordThatNothingChecksIsABug() {
+    void schemaWithAnUnsupportedKeywordIsRejected() {
         assertThatThrownBy(() -> TopologySchema.of("{ \"uniqueItems\": true }")).hasMessageContaining("uniqueItems");
     }
 
     @Test
-    void aValueOfTheWrongTypeIsReportedOnce() {
+    void valueOfTheWrongTypeIsReportedOnce() {
         assertThat(only(check("format: '1'\ncluster: { name: C, server_version: 2.15.3 }\nsites: [{ name: s }]\n"))
                         .code())
                 .isEqualTo(Code.SC102);
     }
 
     @Test
-    void whatAMissingKeyLooksLikeIsShown() {
-        Diagnostic d = only(check("format: 1\ncluster: { name: C, server_version: 2.10 }\n"));
+    void missingKeyIsNamedInTheMessage() {
+        Diagnostic diagnostic = only(check("format: 1\ncluster: { name: C, server_version: 2.10 }\n"));
 
-        assertThat(d.code()).isEqualTo(Code.SC103);
-        assertThat(d.message()).contains("`sites`");
+        assertThat(diagnostic.code()).isEqualTo(Code.SC103);
+        assertThat(diagnostic.message()).contains("`sites`");
     }
 
     @Test
-    void aPasswordInClearIsNotRepeated() {
-        assertThat(check(
-                        with("sites: [{ name: s }]\naccounts: [{ name: A, users: [{ user: u, password: hunter2 }] }]")))
+    void plaintextPasswordIsReportedWithoutItsValue() {
+        assertThat(check(topologyWith(
+                        "sites: [{ name: s }]\naccounts: [{ name: A, users: [{ user: u, password: hunter2 }] }]")))
                 .singleElement()
-                .satisfies(d -> {
-                    assertThat(d.code()).isEqualTo(Code.AC105);
-                    assertThat(d.message() + d.fix()).doesNotContain("hunter2");
+                .satisfies(diagnostic -> {
+                    assertThat(diagnostic.code()).isEqualTo(Code.AC105);
+                    assertThat(diagnostic.message() + diagnostic.fix()).doesNotContain("hunter2");
                 });
     }
 
     @Test
-    void whereThereAreMoreFindingsThanShownTheLastSaysSo() {
+    void lastDiagnosticCountsThoseBeyondTheLimit() {
         var yaml = new StringBuilder("sites:\n");
         for (int i = 0; i < 1_450; i++) {
             yaml.append("  - { name: s").append(i).append(", dcc: 1 }\n");
         }
-        List<Diagnostic> found = check(with(yaml.toString()));
+        List<Diagnostic> found = check(topologyWith(yaml.toString()));
 
         assertThat(found).hasSize(200);
         assertThat(found.get(199).fix()).contains("1,250 more findings");
-        assertThat(found.subList(0, 199)).noneMatch(d -> d.fix().contains("more findings"));
+        assertThat(found.subList(0, 199))
+                .noneMatch(diagnostic -> diagnostic.fix().contains("more findings"));
     }
 
     @Test
-    void whatIsNotShownIsLeftOutByTheReaderAllTheSame() {
+    void violationBeyondTheLimitStillMarksItsPathInvalid() {
         String sites = "sites:\n" + "  - { name: s, dcc: 1 }\n".repeat(300);
 
-        assertThat(CHECK.check(Topologies.document(with(sites))).broken())
+        assertThat(CHECK.check(Topologies.document(topologyWith(sites))).broken())
                 .extracting(Object::toString)
                 .contains("/sites/299");
     }
 
-    private static String with(String rest) {
+    private static String topologyWith(String rest) {
         return "format: 1\ncluster: { name: C, server_version: 2.10.27 }\n" + rest + "\n";
     }
 

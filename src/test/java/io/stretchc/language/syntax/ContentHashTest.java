@@ -59,7 +59,7 @@ class ContentHashTest {
                 {"format": 1, "cluster": {"name": "C", "domain": "hub"}, "sites": [{"name": "us", "servers": [
                   {"name": "us_1", "port": 4222, "tags": ["a", "b"]}, {"name": "us_2", "port": 4223, "tags": ["a", "b"]}]}]}
                 """})
-    void theWayOfWritingDoesNotChangeIt(String text) {
+    void formattingDoesNotChangeTheHash(String text) {
         assertThat(hash(text)).isEqualTo(hash(TEXT));
     }
 
@@ -79,7 +79,7 @@ class ContentHashTest {
     }
 
     @Test
-    void theBordersBetweenValuesCount() {
+    void boundariesBetweenValuesAffectTheHash() {
         List<String> texts = List.of(
                 "{a: b, c: d}",
                 "{a: {b: c}, d: 1}",
@@ -96,10 +96,10 @@ class ContentHashTest {
     }
 
     @Test
-    void everyChangedKeyValueAndOrderOfAListChangesIt() throws IOException {
+    void changingAnyKeyValueOrListOrderChangesTheHash() throws IOException {
         SourceNode root = Topologies.document(Files.readString(Path.of("topologies/stretch.yaml")))
                 .root();
-        List<SourceNode> changed = changed(root);
+        List<SourceNode> changed = mutationsOf(root);
         var hashes = new HashSet<String>();
 
         hashes.add(ContentHash.of(root));
@@ -109,7 +109,7 @@ class ContentHashTest {
         assertThat(hashes).hasSize(changed.size() + 1);
     }
 
-    /** Whoever changes one of these topologies pins its new hash. If all of them differ, plans need another format. */
+    /** Update a hash when you edit its topology. If all hashes change, the plan format needs a new version. */
     @ParameterizedTest
     @CsvSource({
         "cross-region.yaml, sha256:68b400b29684685d7d7753693b1f4aca17862eb40d16cfc18dadbd059edb43d2",
@@ -118,12 +118,12 @@ class ContentHashTest {
         "stretch.yaml, sha256:132027696a9fcb055624f965676b418595f4e883e1f2af54f808b84623ceb86c",
         "three-site.yaml, sha256:d4ba04cb12f5f9c7352160b80853a38dfde32811f2f9f4c2792edf894ea21b9a"
     })
-    void theHashOfAPublishedTopologyStays(String file, String hash) throws IOException {
+    void hashOfAPublishedTopologyIsStable(String file, String hash) throws IOException {
         assertThat(hash(Files.readString(Path.of("topologies", file)))).isEqualTo(hash);
     }
 
     @Test
-    void everyPublishedTopologyIsPinned() throws IOException {
+    void everyPublishedTopologyHasAPinnedHash() throws IOException {
         try (Stream<Path> all = Files.list(Path.of("topologies"))) {
             assertThat(all).hasSize(5);
         }
@@ -133,53 +133,53 @@ class ContentHashTest {
         return Topologies.document(yaml).hash();
     }
 
-    /** All trees that differ from this one in a single place. */
-    private static List<SourceNode> changed(SourceNode node) {
+    /** Returns all trees that differ from this one in a single place. */
+    private static List<SourceNode> mutationsOf(SourceNode node) {
         var all = new ArrayList<SourceNode>();
-        if (node instanceof Mapping m) {
-            for (int i = 0; i < m.entries().size(); i++) {
-                Entry e = m.entries().get(i);
-                all.add(with(m, i, new Entry(other(e.key()), e.value())));
-                all.add(without(m, i));
-                for (SourceNode value : changed(e.value())) {
-                    all.add(with(m, i, new Entry(e.key(), value)));
+        if (node instanceof Mapping mapping) {
+            for (int i = 0; i < mapping.entries().size(); i++) {
+                Entry entry = mapping.entries().get(i);
+                all.add(withEntry(mapping, i, new Entry(mutate(entry.key()), entry.value())));
+                all.add(withoutEntry(mapping, i));
+                for (SourceNode value : mutationsOf(entry.value())) {
+                    all.add(withEntry(mapping, i, new Entry(entry.key(), value)));
                 }
             }
-        } else if (node instanceof Sequence s) {
-            for (int i = 0; i < s.items().size(); i++) {
-                var fewer = new ArrayList<>(s.items());
+        } else if (node instanceof Sequence sequence) {
+            for (int i = 0; i < sequence.items().size(); i++) {
+                var fewer = new ArrayList<>(sequence.items());
                 fewer.remove(i);
-                all.add(new Sequence(fewer, s.span()));
-                for (SourceNode item : changed(s.items().get(i))) {
-                    var items = new ArrayList<>(s.items());
+                all.add(new Sequence(fewer, sequence.span()));
+                for (SourceNode item : mutationsOf(sequence.items().get(i))) {
+                    var items = new ArrayList<>(sequence.items());
                     items.set(i, item);
-                    all.add(new Sequence(items, s.span()));
+                    all.add(new Sequence(items, sequence.span()));
                 }
             }
-            if (s.items().size() > 1) {
-                var reversed = new ArrayList<>(s.items());
+            if (sequence.items().size() > 1) {
+                var reversed = new ArrayList<>(sequence.items());
                 Collections.reverse(reversed);
-                all.add(new Sequence(reversed, s.span()));
+                all.add(new Sequence(reversed, sequence.span()));
             }
         } else {
-            all.add(other((Scalar) node));
+            all.add(mutate((Scalar) node));
         }
         return all;
     }
 
-    private static Scalar other(Scalar scalar) {
-        return new Scalar(scalar.text() + "x", false, scalar.span());
+    private static Scalar mutate(Scalar scalar) {
+        return new Scalar(scalar.text() + "x", /* plain= */ false, scalar.span());
     }
 
-    private static Mapping with(Mapping m, int i, Entry entry) {
-        var entries = new ArrayList<>(m.entries());
+    private static Mapping withEntry(Mapping mapping, int i, Entry entry) {
+        var entries = new ArrayList<>(mapping.entries());
         entries.set(i, entry);
-        return new Mapping(entries, m.span());
+        return new Mapping(entries, mapping.span());
     }
 
-    private static Mapping without(Mapping m, int i) {
-        var entries = new ArrayList<>(m.entries());
+    private static Mapping withoutEntry(Mapping mapping, int i) {
+        var entries = new ArrayList<>(mapping.entries());
         entries.remove(i);
-        return new Mapping(entries, m.span());
+        return new Mapping(entries, mapping.span());
     }
 }

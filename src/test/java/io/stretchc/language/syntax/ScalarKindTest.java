@@ -45,7 +45,7 @@ class ScalarKindTest {
         "~, NULL",
         "'', NULL"
     })
-    void anUnquotedScalarIsWhatJsonWouldCallIt(String text, ScalarKind kind) {
+    void unquotedScalarHasTheTypeThatJsonWouldGiveIt(String text, ScalarKind kind) {
         assertThat(value("key: " + text + "\n").kind()).isEqualTo(kind);
         assertThat(value("key: " + text + "\n").text()).isEqualTo(text);
     }

@@ -18,27 +18,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class YamlReaderTest {
     @Test
-    void anEmptyFileIsNoDocument() {
+    void emptyFileIsReportedAsHavingNoDocument() {
         assertThat(only(read("")).code()).isEqualTo(Code.YM102);
         assertThat(only(read("# nothing\n")).code()).isEqualTo(Code.YM102);
     }
 
     @Test
-    void aDuplicateKeyIsReportedWithBothPlaces() {
-        Diagnostic d = only(read("a: 1\nb:\n  c: 1\n  d: 2\n  c: 3\n"));
+    void duplicateKeyIsReportedWithBothPositions() {
+        Diagnostic diagnostic = only(read("a: 1\nb:\n  c: 1\n  d: 2\n  c: 3\n"));
 
-        assertThat(d.code()).isEqualTo(Code.YM103);
-        assertThat(d.span()).isEqualTo(new Span(5, 3, 5, 4));
-        assertThat(d.related()).extracting(Diagnostic.Related::span).containsExactly(new Span(3, 3, 3, 4));
+        assertThat(diagnostic.code()).isEqualTo(Code.YM103);
+        assertThat(diagnostic.span()).isEqualTo(new Span(5, 3, 5, 4));
+        assertThat(diagnostic.related()).extracting(Diagnostic.Related::span).containsExactly(new Span(3, 3, 3, 4));
     }
 
     @Test
-    void aKeyIsTheSameWithAndWithoutQuotes() {
+    void quotedAndUnquotedKeyAreDuplicates() {
         assertThat(only(read("a: 1\n\"a\": 2\n")).code()).isEqualTo(Code.YM103);
     }
 
     @Test
-    void everyDuplicateIsReported() {
+    void everyDuplicateKeyIsReported() {
         assertThat(read("a: 1\na: 2\na: 3\nb: 1\nb: 2\n").diagnostics())
                 .extracting(Diagnostic::code)
                 .containsExactly(Code.YM103, Code.YM103, Code.YM103);
@@ -46,15 +46,15 @@ class YamlReaderTest {
 
     @Test
     void twoMergeKeysInOneMappingAreADuplicate() {
-        Diagnostic d = only(read("a: &a {x: 1}\nb: &b {y: 2}\nc:\n  <<: *a\n  <<: *b\n"));
+        Diagnostic diagnostic = only(read("a: &a {x: 1}\nb: &b {y: 2}\nc:\n  <<: *a\n  <<: *b\n"));
 
-        assertThat(d.code()).isEqualTo(Code.YM103);
-        assertThat(d.span().line()).isEqualTo(5);
-        assertThat(d.related()).hasSize(1);
+        assertThat(diagnostic.code()).isEqualTo(Code.YM103);
+        assertThat(diagnostic.span().line()).isEqualTo(5);
+        assertThat(diagnostic.related()).hasSize(1);
     }
 
     @Test
-    void aKeyOfTheMappingItselfBeatsAMergedOneWithoutBeingADuplicate() {
+    void ownKeyOverridesAMergedKeyWithoutADiagnostic() {
         Result<SourceDocument> result = read("a: &a {x: 1, y: 1}\nb: {x: 2, <<: *a}\nc: {<<: *a, x: 3}\n");
 
         assertThat(result.diagnostics()).isEmpty();
@@ -64,7 +64,7 @@ class YamlReaderTest {
     }
 
     @Test
-    void inAListOfMergesTheEarlierBeatsTheLater() {
+    void earlierMergeOverridesALaterOne() {
         Result<SourceDocument> result =
                 read("a: &a {x: 1}\nb: &b {x: 2, y: 2}\nc: {<<: [*a, *b]}\nd: {<<: [*b, *a]}\n");
 
@@ -74,7 +74,7 @@ class YamlReaderTest {
     }
 
     @Test
-    void aMergedMappingMayBeMadeOfMerges() {
+    void mergesCanBeNested() {
         Result<SourceDocument> result = read("a: &a {x: 1}\nb: &b {<<: *a, y: 2}\nc: {<<: *b, z: 3}\n");
 
         assertThat(text(result, "c", "x")).isEqualTo("1");
@@ -83,7 +83,7 @@ class YamlReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a: {<<: 1}", "a: {<<: [1]}", "b: &b [1]\na: {<<: *b}", "a: {<<: }"})
-    void onlyMappingsAreMerged(String yaml) {
+    void mergeOfANonMappingIsRejected(String yaml) {
         assertThat(only(read(yaml)).code()).isEqualTo(Code.YM103);
     }
 
@@ -93,24 +93,24 @@ class YamlReaderTest {
     }
 
     @Test
-    void anAliasHasTheValueAndTheAnchorsPosition() {
+    void aliasHasThePositionOfItsAnchor() {
         SourceDocument document = value(read("a: &a\n  x: 1\nb: *a\n"));
 
         assertThat(document.span(Path.ROOT.child("b").child("x"))).isEqualTo(new Span(2, 6, 2, 7));
     }
 
     @Test
-    void anUnknownAliasIsRefusedWhereItStands() {
-        Diagnostic d = only(read("a: 1\nb: *nobody\n"));
+    void undefinedAliasIsRejectedAtItsPosition() {
+        Diagnostic diagnostic = only(read("a: 1\nb: *nobody\n"));
 
-        assertThat(d.code()).isEqualTo(Code.YM101);
-        assertThat(d.span().line()).isEqualTo(2);
-        assertThat(d.message() + d.fix()).contains("anchor");
+        assertThat(diagnostic.code()).isEqualTo(Code.YM101);
+        assertThat(diagnostic.span().line()).isEqualTo(2);
+        assertThat(diagnostic.message() + diagnostic.fix()).contains("anchor");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a: &a [*a]", "a: &a {b: *a}", "a: &a {b: [1, {c: *a}]}", "a: &a {<<: *a}"})
-    void anAnchorInsideItselfIsRefused(String yaml) {
+    void recursiveAliasIsRejected(String yaml) {
         Result<SourceDocument> result = read(yaml);
 
         assertThat(result.value()).isNull();
@@ -119,7 +119,7 @@ class YamlReaderTest {
 
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aBillionLaughsAreRefused() {
+    void exponentialAliasExpansionIsRejected() {
         var yaml = new StringBuilder("a0: &a0 [lol, lol, lol, lol, lol, lol, lol, lol, lol]\n");
         for (int i = 1; i <= 12; i++) {
             String alias = "*a" + (i - 1);
@@ -128,44 +128,44 @@ class YamlReaderTest {
                     .append("]\n");
         }
 
-        refusedAsABomb(yaml.toString());
+        assertExpansionRejected(yaml.toString());
     }
 
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aBillionMergesAreRefused() {
+    void hugeMergeExpansionIsRejected() {
         var yaml = new StringBuilder("a: &a {");
         for (int i = 0; i < 20_000; i++) {
             yaml.append('k').append(i).append(": 1, ");
         }
         yaml.append("}\nb: {<<: [").append("*a, ".repeat(200_000)).append("]}\n");
 
-        refusedAsABomb(yaml.toString());
+        assertExpansionRejected(yaml.toString());
     }
 
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aTowerOfAliasesIsRefused() {
+    void longAliasChainIsRejected() {
         var yaml = new StringBuilder("a0: &a0 [x]\n");
         for (int i = 1; i <= 20_000; i++) {
             yaml.append("a%d: &a%d [*a%d]\n".formatted(i, i, i - 1));
         }
 
-        refusedAsABomb(yaml.toString());
+        assertExpansionRejected(yaml.toString());
     }
 
     @Test
-    void aTowerThatIsOnlyDeepIsRefusedToo() {
+    void smallButDeepAliasChainIsRejected() {
         var yaml = new StringBuilder("a0: &a0 [x]\n");
         for (int i = 1; i <= 200; i++) {
             yaml.append("a%d: &a%d %s*a%d%s\n".formatted(i, i, "[".repeat(50), i - 1, "]".repeat(50)));
         }
 
-        refusedAsABomb(yaml.toString());
+        assertExpansionRejected(yaml.toString());
     }
 
     @Test
-    void aliasesMayNestAsDeepAsTheTextMay() {
+    void aliasesAreSubjectToTheNestingLimit() {
         String deep = "[".repeat(30) + "x" + "]".repeat(30);
 
         assertThat(read("a: &a %s\nb: %s\n".formatted(deep, deep.replace("x", "*a")))
@@ -178,7 +178,7 @@ class YamlReaderTest {
     }
 
     @Test
-    void aliasesWithinReasonAreFine() {
+    void aThousandAliasesAreAccepted() {
         Result<SourceDocument> result = read("a: &a [1, 2, 3]\nb: [" + "*a, ".repeat(1000) + "]\n");
 
         assertThat(result.diagnostics()).isEmpty();
@@ -187,14 +187,14 @@ class YamlReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 60})
-    void listsMayNest(int depth) {
+    void nestingWithinTheLimitIsAccepted(int depth) {
         assertThat(read("a: " + "[".repeat(depth) + "]".repeat(depth)).diagnostics())
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {65, 100, 100_000})
-    void nestingHasALimit(int depth) {
+    void flowNestingBeyondTheLimitIsRejected(int depth) {
         Diagnostic flow = only(read("a: " + "[".repeat(depth) + "]".repeat(depth)));
 
         assertThat(flow.code()).isEqualTo(Code.YM101);
@@ -202,12 +202,12 @@ class YamlReaderTest {
     }
 
     @Test
-    void aLongBlockOfDashesIsTooDeepToo() {
+    void blockNestingBeyondTheLimitIsRejected() {
         assertThat(only(read("- ".repeat(1000) + "x\n")).code()).isEqualTo(Code.YM101);
     }
 
     @Test
-    void textOverTenMegabytesIsRefusedUnread() {
+    void textOverTenMegabytesIsRejectedUnparsed() {
         String text = "a: \"" + "x".repeat(YamlReader.MAX_CHARACTERS) + "\"\n";
 
         assertThat(only(read(text)).code()).isEqualTo(Code.YM106);
@@ -221,35 +221,35 @@ class YamlReaderTest {
     }
 
     @Test
-    void aTabForIndentationIsRefusedWithTheWayOut() {
-        Diagnostic d = only(read("a:\n\tb: 1\n"));
+    void tabIndentationIsRejectedWithARemedy() {
+        Diagnostic diagnostic = only(read("a:\n\tb: 1\n"));
 
-        assertThat(d.code()).isEqualTo(Code.YM101);
-        assertThat(d.span().line()).isEqualTo(2);
-        assertThat(d.fix()).contains("spaces");
+        assertThat(diagnostic.code()).isEqualTo(Code.YM101);
+        assertThat(diagnostic.span().line()).isEqualTo(2);
+        assertThat(diagnostic.fix()).contains("spaces");
     }
 
     @Test
-    void severalDocumentsAreRefusedWhereTheSecondBegins() {
-        Diagnostic d = only(read("a: 1\n---\nb: 2\n"));
+    void secondDocumentIsRejectedAtItsStart() {
+        Diagnostic diagnostic = only(read("a: 1\n---\nb: 2\n"));
 
-        assertThat(d.code()).isEqualTo(Code.YM101);
-        assertThat(d.span().line()).isEqualTo(2);
-        assertThat(d.fix()).contains("---");
+        assertThat(diagnostic.code()).isEqualTo(Code.YM101);
+        assertThat(diagnostic.span().line()).isEqualTo(2);
+        assertThat(diagnostic.fix()).contains("---");
     }
 
     @Test
-    void oneDocumentMayBeginAndEndExplicitly() {
+    void explicitDocumentMarkersAreAccepted() {
         assertThat(read("---\na: 1\n...\n").diagnostics()).isEmpty();
     }
 
     @Test
-    void aByteOrderMarkAtTheStartIsLeftOut() {
+    void leadingByteOrderMarkIsIgnored() {
         assertThat(text(read("\uFEFFa: 1\n"), "a")).isEqualTo("1");
     }
 
     @Test
-    void windowsLineEndsCountAsOne() {
+    void crLfCountsAsOneLineBreak() {
         Result<SourceDocument> result = read("a: 1\r\nb:\r\n  c: text\r\n");
 
         assertThat(text(result, "b", "c")).isEqualTo("text");
@@ -271,22 +271,22 @@ class YamlReaderTest {
     }
 
     @Test
-    void aForbiddenCharacterIsReportedWhereItStands() {
-        Diagnostic d = only(read("a: 1\nb: 🦊 \u0007\n"));
+    void forbiddenCharacterIsReportedAtItsPosition() {
+        Diagnostic diagnostic = only(read("a: 1\nb: 🦊 \u0007\n"));
 
-        assertThat(d.code()).isEqualTo(Code.YM101);
-        assertThat(d.message()).contains("U+0007");
-        assertThat(d.span()).isEqualTo(new Span(2, 6, 2, 6));
+        assertThat(diagnostic.code()).isEqualTo(Code.YM101);
+        assertThat(diagnostic.message()).contains("U+0007");
+        assertThat(diagnostic.span()).isEqualTo(new Span(2, 6, 2, 6));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\u0085", "\u2028", "\u2029"})
-    void whatOnlyOldYamlTakesForALineEndIsRefused(String lineEnd) {
-        Diagnostic d = only(read("a: 1\n# 🦊" + lineEnd + "b: 2\n"));
+    void lineBreakThatOnlyYaml11KnowsIsRejected(String lineEnd) {
+        Diagnostic diagnostic = only(read("a: 1\n# 🦊" + lineEnd + "b: 2\n"));
 
-        assertThat(d.code()).isEqualTo(Code.YM101);
-        assertThat(d.message()).contains("U+%04X".formatted((int) lineEnd.charAt(0)));
-        assertThat(d.span()).isEqualTo(new Span(2, 4, 2, 4));
+        assertThat(diagnostic.code()).isEqualTo(Code.YM101);
+        assertThat(diagnostic.message()).contains("U+%04X".formatted((int) lineEnd.charAt(0)));
+        assertThat(diagnostic.span()).isEqualTo(new Span(2, 4, 2, 4));
         assertThat(read("a: \"\\u%04x\"\n".formatted((int) lineEnd.charAt(0))).diagnostics())
                 .isEmpty();
     }
@@ -294,24 +294,24 @@ class YamlReaderTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"a: !!int 1", "a: !!binary aGk=", "a: !ruby/object:Gem 1", "a: !custom {b: 1}", "!!set {a}"})
-    void aTypeTagIsRefused(String yaml) {
+    void typeTagIsRejected(String yaml) {
         assertThat(read(yaml).diagnostics()).extracting(Diagnostic::code).contains(Code.YM105);
     }
 
     @Test
-    void aTagThatNamesAClassIsRefusedToo() {
+    void tagThatNamesAJavaClassIsRejected() {
         assertThat(read("a: !!java.net.URL http://localhost").value()).isNull();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a: !!str 1", "a: !!map {b: 1}", "a: !!seq [1]"})
-    void tagsThatSayNothingNewAreFine(String yaml) {
+    void stringMapAndSequenceTagsAreAccepted(String yaml) {
         assertThat(read(yaml).diagnostics()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"? [a, b]\n: 1", "? {a: 1}\n: 2", "{[a]: 1}"})
-    void aKeyMustBeAWord(String yaml) {
+    void nonScalarKeyIsRejected(String yaml) {
         assertThat(read(yaml).diagnostics()).extracting(Diagnostic::code).contains(Code.YM103);
     }
 
@@ -338,13 +338,13 @@ class YamlReaderTest {
                 "a: 1\n b: 2",
                 "a: \"\\U00110000\""
             })
-    void brokenYamlGivesFindingsAndNeverAnException(String yaml) {
+    void malformedYamlGivesDiagnosticsAndNoException(String yaml) {
         Result<SourceDocument> result = read(yaml);
 
         assertThat(result.value() != null || !result.diagnostics().isEmpty()).isTrue();
-        assertThat(result.diagnostics()).allSatisfy(d -> {
-            assertThat(d.message()).endsWith(".").doesNotContain("\n");
-            assertThat(d.fix()).endsWith(".");
+        assertThat(result.diagnostics()).allSatisfy(diagnostic -> {
+            assertThat(diagnostic.message()).endsWith(".").doesNotContain("\n");
+            assertThat(diagnostic.fix()).endsWith(".");
         });
     }
 
@@ -359,7 +359,7 @@ class YamlReaderTest {
         }
     }
 
-    private static void refusedAsABomb(String yaml) {
+    private static void assertExpansionRejected(String yaml) {
         Result<SourceDocument> result = read(yaml);
 
         assertThat(result.value()).isNull();

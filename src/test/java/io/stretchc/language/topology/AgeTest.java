@@ -19,18 +19,18 @@ class AgeTest {
         "30d, 2592000000000000",
         "0s, 0"
     })
-    void partsOfAnyUnitAddUp(String text, String nanoseconds) {
+    void durationIsTheSumOfItsParts(String text, String nanoseconds) {
         assertThat(Age.parse(text).orElseThrow().nanoseconds()).isEqualByComparingTo(nanoseconds);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "5 s", "s", "1h30", "1w", "-1s"})
-    void whatIsNoLengthOfTimeIsRefused(String text) {
+    void malformedDurationIsRejected(String text) {
         assertThat(Age.parse(text)).isEmpty();
     }
 
     @Test
-    void lengthsAreEqualHoweverTheyAreWritten() {
+    void durationsCompareByValueRegardlessOfUnit() {
         assertThat(Age.parse("24h")).isEqualTo(Age.parse("1d"));
         assertThat(Age.parse("90s").orElseThrow()).isGreaterThan(Age.parse("1m").orElseThrow());
         assertThat(Age.parse("0h").orElseThrow().none()).isTrue();

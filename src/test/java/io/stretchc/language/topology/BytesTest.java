@@ -32,13 +32,13 @@ class BytesTest {
         "4Ti, 4398046511104",
         "4TiB, 4398046511104"
     })
-    void readsSizesAsTheServerDoes(String text, long bytes) {
+    void sizeIsParsedAsNatsServerParsesIt(String text, long bytes) {
         assertThat(Bytes.parse(text)).contains(new Bytes(bytes));
     }
 
     @ParameterizedTest
     @CsvSource({"10 GB, 10737418240", "10 K, 10000"})
-    void allowsASpaceBeforeTheUnit(String text, long bytes) {
+    void sizeMayHaveASpaceBeforeItsUnit(String text, long bytes) {
         assertThat(Bytes.parse(text)).contains(new Bytes(bytes));
     }
 
@@ -48,13 +48,13 @@ class BytesTest {
                 "", "GB", "1B", "1iB", "1i", "1KBB", "1 ", " 1", "1  GB", "1.5GB", "-2", "-1K", "1P", "0x10", "1e3",
                 "+1", "1_000", "١"
             })
-    void refusesWhatIsNoSize(String text) {
+    void malformedSizeIsRejected(String text) {
         assertThat(Bytes.parse(text)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"9223372036854775807T", "9007199254740993KB", "99999999999TB", "9223372036854775808"})
-    void refusesWhatALongCannotHold(String text) {
+    void sizeThatOverflowsALongIsRejected(String text) {
         assertThat(Bytes.parse(text)).isEmpty();
     }
 }

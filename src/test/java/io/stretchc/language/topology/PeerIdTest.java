@@ -20,17 +20,17 @@ class PeerIdTest {
         "us_2.1, Zvkksk88",
         "us_3.1, HEJG5ObD"
     })
-    void isTheOneThatRealServersShow(String name, String id) {
+    void peerIdEqualsThatOfARealServer(String name, String id) {
         assertThat(new ServerName(name).peerId()).isEqualTo(id);
     }
 
     @Test
-    void tellsCaseApart() {
+    void peerIdIsCaseSensitive() {
         assertThat(new ServerName("us_1").peerId()).isNotEqualTo(new ServerName("US_1").peerId());
     }
 
     @Test
-    void isMadeOfTheUtf8BytesOfTheName() {
+    void peerIdOfANonAsciiNameHasEightBase62Digits() {
         assertThat(new ServerName("münchen_1").peerId()).hasSize(8).matches("[0-9A-Za-z]{8}");
     }
 }

@@ -9,36 +9,36 @@ class TagTest {
     private static final List<String> SERVER = List.of("region:emea-west", "unique:emea_1", "dc:2", "HA:1");
 
     @Test
-    void everyWantedTagMustBeThere() {
+    void serverMustHaveEveryPlacementTag() {
         assertThat(Tag.matches(SERVER, List.of("dc:2", "ha:1"))).isTrue();
         assertThat(Tag.matches(SERVER, List.of("dc:2", "ha:2"))).isFalse();
     }
 
     @Test
-    void noTagWantedMatchesEveryServer() {
+    void emptyPlacementMatchesEveryServer() {
         assertThat(Tag.matches(List.of(), List.of())).isTrue();
     }
 
     @Test
-    void caseAndSpacesAroundDoNotMatter() {
+    void tagsMatchRegardlessOfCaseAndSurroundingSpaces() {
         assertThat(Tag.matches(SERVER, List.of(" Ha:1 ", "DC:2"))).isTrue();
     }
 
     @Test
-    void aPrefixIsNoMatch() {
+    void prefixOfATagDoesNotMatch() {
         assertThat(Tag.matches(SERVER, List.of("region:"))).isFalse();
         assertThat(Tag.matches(SERVER, List.of("region:emea"))).isFalse();
     }
 
     @Test
-    void anExclamationMarkExcludes() {
+    void tagWithAnExclamationMarkExcludesServers() {
         assertThat(Tag.matches(SERVER, List.of("!dc:1"))).isTrue();
         assertThat(Tag.matches(SERVER, List.of("!dc:2"))).isFalse();
         assertThat(Tag.matches(SERVER, List.of("ha:1", "!DC:2"))).isFalse();
     }
 
     @Test
-    void aServerWithTheJetStreamExclusionTakesNoStream() {
+    void serverWithTheJetStreamExclusionMatchesNoPlacement() {
         List<String> excluded = List.of("dc:2", "!jetstream");
 
         assertThat(Tag.matches(excluded, List.of("dc:2"))).isFalse();
@@ -46,7 +46,7 @@ class TagTest {
     }
 
     @Test
-    void lettersAreFoldedOneByOneAsGoDoes() {
+    void tagIsLowerCasedPerCodePointAsInGo() {
         assertThat(Tag.fold("ΟΔΟΣ")).isEqualTo("οδοσ");
         assertThat(Tag.fold("\u00a0İzmir\u2003")).isEqualTo("izmir");
     }

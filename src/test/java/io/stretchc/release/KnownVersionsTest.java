@@ -8,9 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class KnownReleasesTest {
+class KnownVersionsTest {
     @Test
-    void theNewestOfEachMinorVersionAreThese() {
+    void newestPatchOfEachMinorVersionIsListed() {
         assertThat(KnownReleases.newestOfEach())
                 .extracting(ServerVersion::toString)
                 .containsExactly("2.9.25", "2.10.29", "2.11.17", "2.12.15", "2.14.11", "2.15.4");
@@ -23,7 +23,7 @@ class KnownReleasesTest {
                 "2.9.0", "2.9.10", "2.10.4", "2.10.27", "2.11.17", "2.12.0", "2.12.8", "2.12.14", "2.12.15", "2.14.0",
                 "2.14.5", "2.15.1", "2.15.3"
             })
-    void releasesAreKnown(String release) {
+    void publishedVersionIsNeitherSkippedNorNewer(String release) {
         assertThat(KnownReleases.skips(version(release))).isFalse();
         assertThat(KnownReleases.standsFor(version(release))).isEmpty();
     }
@@ -38,7 +38,7 @@ class KnownReleasesTest {
         "2.13.0, 2.12.15 2.14.0",
         "2.13.7, 2.12.15 2.14.0"
     })
-    void whatWasNeverReleasedHasNeighbours(String skipped, String neighbours) {
+    void unpublishedVersionIsSkippedAndHasNeighbours(String skipped, String neighbours) {
         assertThat(KnownReleases.skips(version(skipped))).isTrue();
         assertThat(KnownReleases.standsFor(version(skipped))).isEmpty();
         assertThat(KnownReleases.nextTo(version(skipped)))
@@ -58,20 +58,20 @@ class KnownReleasesTest {
         "2.16.0, 2.15.4",
         "3.0.0, 2.15.4"
     })
-    void whatIsNewerIsTreatedAsTheNewestBeforeIt(String newer, String known) {
+    void newerVersionIsTreatedAsTheNewestKnownBeforeIt(String newer, String known) {
         assertThat(KnownReleases.standsFor(version(newer))).contains(version(known));
         assertThat(KnownReleases.skips(version(newer))).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0", "1.4.1", "2.8.4", "2.8.99"})
-    void whatIsOlderThanTheKnownReleasesIsNeither(String old) {
+    void versionBefore29IsNeitherSkippedNorNewer(String old) {
         assertThat(KnownReleases.skips(version(old))).isFalse();
         assertThat(KnownReleases.standsFor(version(old))).isEmpty();
     }
 
     @Test
-    void theOldestIsTheFirstThatIsSupported() {
+    void oldestKnownVersionIsTheFirstSupportedOne() {
         assertThat(ServerFact.SUPPORTED.since()).isEqualTo(version("2.9.0"));
         assertThat(KnownReleases.nextTo(version("2.9.1"))).contains(version("2.9.0"));
         assertThat(KnownReleases.nextTo(version("2.9.0"))).containsExactly(version("2.9.1"));

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class MessagesSentenceTest {
+class MessagesTest {
     @Test
-    void aSentenceKeepsItsBackticksAndMoreThanAValueMayHave() {
+    void sentenceKeepsBackticksAndMayBeLongerThanAValue() {
         String sentence = "`a` is " + "x".repeat(120) + ".";
 
         assertThat(Messages.sentence(sentence)).isEqualTo(sentence);
@@ -15,14 +15,14 @@ class MessagesSentenceTest {
     }
 
     @Test
-    void aSentenceIsOneLineWithoutControlCharactersAndHasAnEnd() {
+    void sentenceIsEscapedTruncatedAndRedacted() {
         assertThat(Messages.sentence("one\ntwo\u001b[31m")).isEqualTo("one\\x0atwo\\x1b[31m");
         assertThat(Messages.sentence("x".repeat(1000))).isEqualTo("x".repeat(400) + "… (1000 characters)");
         assertThat(Messages.sentence("see http://me:word@host/ for it")).isEqualTo("(a secret, not shown)");
     }
 
     @Test
-    void aTextHasItsValuesInTheirPlacesAndTheWordThatFitsTheNumber() {
+    void templateInsertsValuesAndChoosesSingularOrPlural() {
         assertThat(Messages.text("""
                 The site `%s` has %s [server|servers], and
                 %s [is|are] silent: 100%% of `%s`.
