@@ -1,78 +1,68 @@
 package io.stretchc.importer;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
-/** Moves the settings that all servers share to where they stand once. */
+/** Extracts the settings that several servers share, so that the topology declares them once under {@code defaults}. */
 final class CommonSettings {
     private static final String TAGS = "tags";
 
     private CommonSettings() {}
 
-    /** Takes what several have in common out of them, blocks setting by setting and tags one by one; nothing out of one alone. */
-    static Map<String, Object> takeOut(List<Map<String, Object>> all) {
-        var common = new LinkedHashMap<String, Object>();
+    /**
+     * Removes from each mapping what all of them have in common, and returns that. Nested mappings are compared key by
+     * key, and tags one by one. Nothing is extracted from a single mapping.
+     */
+    static YamlMap extract(List<YamlMap> all) {
+        var common = new YamlMap();
         if (all.size() == 1) {
             return common;
         }
-        for (Map.Entry<String, Object> one : List.copyOf(new LinkedHashMap<>(all.get(0)).entrySet())) {
-            String name = one.getKey();
-            Object first = one.getValue();
-            if (first instanceof Map && all.stream().allMatch(s -> s.get(name) instanceof Map)) {
-                List<Map<String, Object>> blocks =
-                        all.stream().map(s -> child(s, name)).toList();
-                Map<String, Object> inner = takeOut(blocks);
-                if (!inner.isEmpty()) {
-                    common.put(name, inner);
-                }
-                all.forEach(s -> s.computeIfPresent(name, (k, v) -> ((Map<?, ?>) v).isEmpty() ? null : v));
-            } else if (name.equals(TAGS)) {
-                var tags = new ArrayList<Object>((List<?>) first);
-                all.forEach(s -> tags.retainAll((List<?>) s.getOrDefault(TAGS, List.of())));
-                if (!tags.isEmpty()) {
-                    common.put(TAGS, tags);
-                    all.forEach(s -> without(s, tags));
-                }
-            } else if (all.stream().allMatch(s -> first.equals(s.get(name)))) {
-                common.put(name, first);
-                all.forEach(s -> s.remove(name));
+        for (String key : List.copyOf(all.get(0).keySet())) {
+            Object firstValue = Objects.requireNonNull(all.get(0).get(key));
+            if (all.stream().allMatch(settings -> settings.get(key) instanceof YamlMap)) {
+                common.add(key, extractNested(all, key));
+            } else if (key.equals(TAGS)) {
+                common.add(TAGS, extractTags(all));
+            } else if (all.stream().allMatch(settings -> firstValue.equals(settings.get(key)))) {
+                common.put(key, firstValue);
+                all.forEach(settings -> settings.remove(key));
             }
         }
         return common;
     }
 
-    private static void without(Map<String, Object> server, List<Object> tags) {
-        var left = new ArrayList<Object>((List<?>) server.getOrDefault(TAGS, List.of()));
-        left.removeAll(tags);
-        if (left.isEmpty()) {
-            server.remove(TAGS);
-        } else {
-            server.put(TAGS, left);
-        }
-    }
-
-    /** Settings from their names, each followed by its value; without those that have none, an empty list or no settings. */
-    static Map<String, Object> settings(@Nullable Object... namesAndValues) {
-        var settings = new LinkedHashMap<String, Object>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            Object value = namesAndValues[i + 1];
-            if (value != null && !List.of().equals(value) && !Map.of().equals(value)) {
-                settings.put(String.valueOf(namesAndValues[i]), value);
+    private static YamlMap extractNested(List<YamlMap> all, String key) {
+        YamlMap common =
+                extract(all.stream().map(settings -> settings.child(key)).toList());
+        for (YamlMap settings : all) {
+            if (settings.child(key).isEmpty()) {
+                settings.remove(key);
             }
         }
-        return settings;
-    }
-    /** A block of settings, made if it is not there. */
-    static Map<String, Object> child(Map<String, ? super Map<String, Object>> settings, String name) {
-        return map(settings.computeIfAbsent(name, k -> new LinkedHashMap<>()));
+        return common;
     }
 
-    /** A block of settings in a list. */
-    @SuppressWarnings("unchecked") // every map in these trees has names and values
-    static Map<String, Object> map(Object settings) {
-        return (Map<String, Object>) settings;
+    private static List<Object> extractTags(List<YamlMap> all) {
+        var common = new ArrayList<Object>(tagsOf(all.get(0)));
+        all.forEach(settings -> common.retainAll(tagsOf(settings)));
+        if (common.isEmpty()) {
+            return common;
+        }
+        for (YamlMap settings : all) {
+            var remaining = new ArrayList<Object>(tagsOf(settings));
+            remaining.removeAll(common);
+            if (remaining.isEmpty()) {
+                settings.remove(TAGS);
+            } else {
+                settings.put(TAGS, remaining);
+            }
+        }
+        return common;
+    }
+
+    static List<?> tagsOf(YamlMap settings) {
+        return (List<?>) settings.getOrDefault(TAGS, List.of());
     }
 }

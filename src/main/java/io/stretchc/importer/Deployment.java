@@ -20,18 +20,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that a file starts: a ConfigMap of Kubernetes, values of the official Helm chart, services of Docker Compose, or a
- * unit of systemd.
+ * Finds the servers in a deployment file: Kubernetes manifests, values of the official Helm chart, a Docker Compose
+ * file, or a systemd unit.
  */
 public final class Deployment {
-    private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')+");
+    private static final Pattern SHELL_WORD = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')+");
     private static final Pattern COMPOSE_VARIABLE = Pattern.compile("\\$\\{(\\w+)(?::?-([^}]*))?}");
-    private static final Pattern IMAGE = Pattern.compile("(?:.*/)?nats(?:-server)?(?::.*|@.*)?");
+    private static final Pattern NATS_IMAGE = Pattern.compile("(?:.*/)?nats(?:-server)?(?::.*|@.*)?");
 
+    /** How deep Helm values are searched for inside other documents. */
+    private static final int MAX_SEARCH_DEPTH = 6;
+
+    private static final Pattern IMAGE_VERSION = Pattern.compile(".*:v?(\\d+\\.\\d+\\.\\d+).*");
+    private static final Pattern EXEC_START = Pattern.compile("(?m)^ExecStart=(.*nats-server.*)$");
     private final String file;
     private final String cluster;
     private final List<Started> servers = new ArrayList<>();
-    private final Manifests manifests = new Manifests();
+    private final KubernetesManifests manifests = new KubernetesManifests();
 
     private Deployment(String file, @Nullable String cluster) {
         this.file = file;
@@ -39,14 +44,13 @@ public final class Deployment {
     }
 
     /**
-     * A server, or several that share a configuration.
+     * A deployed server, or several that share a configuration.
      *
-     * @param name the name of the container, which is that of a server without another one
-     * @param text the text of its configuration; null if it is in a file
-     * @param path where the configuration is, from the directory of the file that starts the server; null if it has none
-     * @param texts texts that the configuration can include, by name
-     * @param environment the variables that the server has
-     * @param image the image of its container, whose tag begins with the release of nats-server; empty if it has none
+     * @param name the name of the container, which is used if the configuration has no {@code server_name}
+     * @param text its configuration, if the deployment file embeds it
+     * @param path its configuration file, relative to the deployment file; null if it is embedded or there is none
+     * @param texts the embedded files that the configuration can include, by name
+     * @param release the nats-server version; null if the image does not reveal it
      */
     public record Started(
             String name,
@@ -54,56 +58,54 @@ public final class Deployment {
             @Nullable String path,
             Map<String, String> texts,
             SortedMap<String, String> environment,
-            CommandLine options,
-            String image) {
-        private static final Pattern RELEASE = Pattern.compile(".*:v?(\\d+\\.\\d+\\.\\d+).*");
-
-        /** The release of nats-server; null if the image does not say it. */
-        public @Nullable ServerVersion release() {
-            Matcher release = RELEASE.matcher(image);
-            return release.matches() ? ServerVersion.parse(release.group(1)).orElse(null) : null;
-        }
-
-        /** Puts what its command line says into its configuration. */
+            ServerCommandLine options,
+            @Nullable ServerVersion release) {
+        /** Overrides the settings of a configuration with the command line that the given file declares. */
         public void over(ConfBlock conf, String file) {
-            options.over(conf, new Place(file, 1, null, false));
+            options.applyTo(conf, new Place(file, 1, null, /* outside= */ false));
         }
     }
 
+    /** Returns the version with which the tag of an image starts, or null. */
+    static @Nullable ServerVersion versionOfImage(String image) {
+        Matcher version = IMAGE_VERSION.matcher(image);
+        return version.matches() ? ServerVersion.parse(version.group(1)).orElse(null) : null;
+    }
+
     /**
-     * The servers that a file starts.
+     * Returns the servers that a file deploys, or null if it is not a deployment file.
      *
-     * @param cluster the name of the release of the Helm chart, which its values do not have; null if it is not known
-     * @return null if the file is none of this kind
+     * @param cluster the name of the Helm release, which the values do not contain; null if it is unknown
      */
     public static @Nullable List<Started> in(String file, String text, @Nullable String cluster) throws ConfException {
         var deployment = new Deployment(file, cluster);
         if (file.endsWith(".service")) {
-            deployment.unit(text);
+            deployment.readSystemdUnit(text);
             return deployment.servers;
         }
         if (!file.matches("(?i).*\\.(ya?ml|json)")) {
             return null;
         }
-        boolean known = false;
+        boolean isRecognized = false;
         for (String document : text.split("(?m)^---.*$", -1)) {
-            var read = YamlReader.read(file, document).value();
-            known |= read != null && deployment.document(JsonView.of(read.root()), 0);
+            var parsed = YamlReader.read(file, document).value();
+            isRecognized |= parsed != null && deployment.tryReadDocument(JsonView.of(parsed.root()), 0);
         }
-        deployment.servers.addAll(deployment.manifests.servers(file));
-        return known ? deployment.servers : null;
+        deployment.servers.addAll(deployment.manifests.findServers(file));
+        return isRecognized ? deployment.servers : null;
     }
 
-    private boolean document(JsonNode node, int depth) throws ConfException {
-        if (manifests.take(node)) {
+    /** Reads a document, or the documents nested in it. Returns whether any was recognized. */
+    private boolean tryReadDocument(JsonNode node, int depth) throws ConfException {
+        if (manifests.tryAdd(node)) {
             return true;
         }
         if (node.path("services").isObject()) {
-            compose(node);
+            readComposeFile(node);
             return true;
         }
-        if (HelmChart.reads(node)) {
-            chart(node);
+        if (HelmChart.looksLikeValues(node)) {
+            readHelmValues(node);
             return true;
         }
         if (node.has("natsbox")
@@ -115,78 +117,94 @@ public final class Deployment {
                             + " `kubectl get configmap -o yaml` shows it.");
         }
         boolean found = false;
-        for (JsonNode inner : depth < 6 ? node : List.<JsonNode>of()) {
-            found |= document(inner, depth + 1);
+        if (depth < MAX_SEARCH_DEPTH) {
+            for (JsonNode inner : node) {
+                found |= tryReadDocument(inner, depth + 1);
+            }
         }
-        if (node.path("values").asText().contains("\n")) { // as Argo CD has them
+        if (node.path("values").asText().contains("\n")) { // Argo CD embeds Helm values as a string
             var values = YamlReader.read(file, node.path("values").asText()).value();
-            found |= values != null && document(JsonView.of(values.root()), depth + 1);
+            found |= values != null && tryReadDocument(JsonView.of(values.root()), depth + 1);
         }
         return found;
     }
 
-    private void chart(JsonNode values) {
+    private void readHelmValues(JsonNode values) {
         var chart = new HelmChart(values, cluster);
         String text = chart.configuration();
         for (String pod : chart.pods()) {
             servers.add(new Started(
-                    pod, text, null, Map.of(), chart.environment(pod), CommandLine.of(List.of()), ":" + chart.tag()));
+                    pod, text, null, Map.of(), chart.environment(pod), ServerCommandLine.EMPTY, chart.version()));
         }
     }
 
-    private void compose(JsonNode root) throws ConfException {
-        for (Map.Entry<String, JsonNode> e : root.path("services").properties()) {
-            JsonNode service = e.getValue();
-            if (!server(service)) {
-                continue;
+    private void readComposeFile(JsonNode root) throws ConfException {
+        for (Map.Entry<String, JsonNode> service : root.path("services").properties()) {
+            if (isNatsContainer(service.getValue())) {
+                servers.add(readService(service.getKey(), service.getValue(), root));
             }
-            List<String> words = arguments(service, "entrypoint", "command");
-            CommandLine options = CommandLine.of(words);
-            if (words.isEmpty() && mounts(service).isEmpty()) {
-                throw new ConfException(file, Messages.text("""
-                        the service `%s` runs with the configuration that its image has. Copy it from the container, and
-                        import the copy.""", e.getKey()));
-            }
-            String inside = words.isEmpty() ? "nats-server.conf" : options.file();
-            Mounted mounted = inside == null ? new Mounted(null, null) : mounted(service, root, inside);
-            if (mounted == null) {
-                throw new ConfException(file, Messages.text("""
-                        the service `%s` reads `%s`, which is in its container. Copy it from there, and import the copy.
-                        """, e.getKey(), inside));
-            }
-            var environment = new TreeMap<String, String>();
-            JsonNode variables = service.path("environment");
-            variables
-                    .properties()
-                    .forEach(
-                            v -> environment.put(v.getKey(), filled(v.getValue().asText())));
-            for (JsonNode variable : variables.isArray() ? variables : List.<JsonNode>of()) {
-                String[] parts = variable.asText().split("=", 2);
-                if (parts.length == 2) {
-                    environment.put(parts[0], filled(parts[1]));
+        }
+    }
+
+    private Started readService(String name, JsonNode service, JsonNode root) throws ConfException {
+        List<String> arguments = serverArguments(service, "entrypoint", "command");
+        ServerCommandLine options = ServerCommandLine.parse(arguments);
+        if (arguments.isEmpty() && mountsOf(service).isEmpty()) {
+            throw new ConfException(file, Messages.text("""
+                    the service `%s` runs with the configuration that its image has. Copy it from the container, and
+                    import the copy.""", name));
+        }
+        String containerPath = arguments.isEmpty() ? "nats-server.conf" : options.configFile();
+        MountedFile mounted =
+                containerPath == null ? new MountedFile(null, null) : findMountedFile(service, root, containerPath);
+        if (mounted == null) {
+            throw new ConfException(file, Messages.text("""
+                    the service `%s` reads `%s`, which is in its container. Copy it from there, and import the copy.
+                    """, name, containerPath));
+        }
+        ServerVersion version =
+                versionOfImage(expandVariables(service.path("image").asText()));
+        return new Started(name, mounted.text(), mounted.path(), Map.of(), readEnvironment(service), options, version);
+    }
+
+    /** Compose accepts the environment as a mapping, or as a list of {@code NAME=value}. */
+    private static SortedMap<String, String> readEnvironment(JsonNode service) {
+        var environment = new TreeMap<String, String>();
+        JsonNode variables = service.path("environment");
+        if (variables.isArray()) {
+            for (JsonNode variable : variables) {
+                String[] nameAndValue = variable.asText().split("=", 2);
+                if (nameAndValue.length == 2) {
+                    environment.put(nameAndValue[0], expandVariables(nameAndValue[1]));
                 }
             }
-            String image = filled(service.path("image").asText());
-            servers.add(new Started(e.getKey(), mounted.text(), mounted.path(), Map.of(), environment, options, image));
+        } else {
+            variables
+                    .properties()
+                    .forEach(v -> environment.put(
+                            v.getKey(), expandVariables(v.getValue().asText())));
         }
+        return environment;
     }
 
-    /** What a container has at a path: a text, or a file of the host; nothing if it needs none. */
-    private record Mounted(@Nullable String text, @Nullable String path) {}
+    /** A file in a container: embedded text, or a path on the host. Both are null if the server reads no file. */
+    private record MountedFile(
+            @Nullable String text, @Nullable String path) {}
 
     /** Returns whether a container runs nats-server. */
-    static boolean server(JsonNode container) {
-        return IMAGE.matcher(container.path("image").asText()).matches()
+    static boolean isNatsContainer(JsonNode container) {
+        return NATS_IMAGE.matcher(container.path("image").asText()).matches()
                 || Stream.of("entrypoint", "command", "args")
-                        .flatMap(k -> words(container.path(k)).stream())
+                        .flatMap(k -> splitWords(container.path(k)).stream())
                         .anyMatch(w -> w.endsWith("nats-server"));
     }
 
-    /** The words after the name of the program, which a shell may start. */
-    static List<String> arguments(JsonNode container, String first, String second) {
+    /** Returns the arguments of nats-server from two keys of a container, even if a shell command starts it. */
+    static List<String> serverArguments(JsonNode container, String commandKey, String argumentsKey) {
         var words = new ArrayList<String>();
-        for (String key : List.of(first, second)) {
-            words(container.path(key)).forEach(w -> words.addAll(w.contains("nats-server ") ? words(w) : List.of(w)));
+        for (String key : List.of(commandKey, argumentsKey)) {
+            splitWords(container.path(key))
+                    .forEach(w -> words.addAll(w.contains("nats-server ") ? splitWords(w) : List.of(w)));
         }
         int program = IntStream.range(0, words.size())
                 .filter(i -> words.get(i).endsWith("nats-server"))
@@ -194,72 +212,83 @@ public final class Deployment {
         return words.subList(program + 1, words.size());
     }
 
-    private static List<JsonNode> mounts(JsonNode service) {
+    private static List<JsonNode> mountsOf(JsonNode service) {
         var all = new ArrayList<JsonNode>();
         List.of("volumes", "configs", "secrets").forEach(k -> service.path(k).forEach(all::add));
         return all;
     }
 
-    /** What a container has at this path; null if it is in the image. */
-    private static @Nullable Mounted mounted(JsonNode service, JsonNode root, String inside) {
-        String wanted = inside.startsWith("/") ? inside : "/" + inside;
-        for (JsonNode mount : mounts(service)) {
-            String[] parts = filled(mount.asText()).split(":", -1);
-            String source = (mount.isObject() ? mount.path("source").asText() : parts[0])
-                    .replaceFirst("^\\$\\w+/", "")
-                    .replaceFirst("/$", "");
-            String target = mount.isObject()
-                    ? mount.path("target").asText("/" + source)
-                    : parts.length > 1 ? parts[1] : "/" + source;
+    /** Returns what is mounted at a path in the container, or null if the file comes from the image. */
+    private static @Nullable MountedFile findMountedFile(JsonNode service, JsonNode root, String containerPath) {
+        String absolutePath = containerPath.startsWith("/") ? containerPath : "/" + containerPath;
+        for (JsonNode mount : mountsOf(service)) {
+            String source = mountSource(mount);
+            String target = mountTarget(mount, source);
             for (String kind : List.of("configs", "secrets")) {
                 JsonNode declared = root.path(kind).path(source);
-                if (!declared.isMissingNode() && inside.endsWith(target)) {
+                if (!declared.isMissingNode() && containerPath.endsWith(target)) {
                     String text = declared.path("content").asText(null);
-                    return new Mounted(
+                    return new MountedFile(
                             text, text == null ? declared.path("file").asText() : null);
                 }
             }
             String directory = target.replaceFirst("/$", "") + "/";
-            if (target.endsWith(wanted)) {
-                return new Mounted(null, source);
+            if (target.endsWith(absolutePath)) {
+                return new MountedFile(null, source);
             }
-            if (wanted.startsWith(directory)) {
-                return new Mounted(null, source + "/" + wanted.substring(directory.length()));
+            if (absolutePath.startsWith(directory)) {
+                return new MountedFile(null, source + "/" + absolutePath.substring(directory.length()));
             }
         }
         return null;
     }
 
-    private void unit(String text) {
-        Matcher start = Pattern.compile("(?m)^ExecStart=(.*nats-server.*)$").matcher(text.replaceAll("\\\\\r?\n", " "));
+    /** A mount is a mapping or "source:target". A leading variable such as $PWD is taken for the file's directory. */
+    private static String mountSource(JsonNode mount) {
+        String source = mount.isObject()
+                ? mount.path("source").asText()
+                : expandVariables(mount.asText()).split(":", -1)[0];
+        return source.replaceFirst("^\\$\\w+/", "").replaceFirst("/$", "");
+    }
+
+    private static String mountTarget(JsonNode mount, String source) {
+        if (mount.isObject()) {
+            return mount.path("target").asText("/" + source);
+        }
+        String[] parts = expandVariables(mount.asText()).split(":", -1);
+        return parts.length > 1 ? parts[1] : "/" + source;
+    }
+
+    private void readSystemdUnit(String text) {
+        Matcher start = EXEC_START.matcher(text.replaceAll("\\\\\r?\n", " "));
         while (start.find()) {
-            CommandLine options = CommandLine.of(words(String.valueOf(start.group(1))));
+            ServerCommandLine options = ServerCommandLine.parse(splitWords(String.valueOf(start.group(1))));
             String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\.service$", "");
-            servers.add(new Started(name, null, options.file(), Map.of(), new TreeMap<>(), options, ""));
+            servers.add(new Started(name, null, options.configFile(), Map.of(), new TreeMap<>(), options, null));
         }
     }
 
-    private static List<String> words(JsonNode command) {
+    private static List<String> splitWords(JsonNode command) {
         if (!command.isArray()) {
-            return words(filled(command.asText("")));
+            return splitWords(expandVariables(command.asText("")));
         }
         var words = new ArrayList<String>();
-        command.forEach(
-                w -> words.addAll(command.size() == 1 ? words(filled(w.asText())) : List.of(filled(w.asText()))));
+        command.forEach(w -> words.addAll(
+                command.size() == 1 ? splitWords(expandVariables(w.asText())) : List.of(expandVariables(w.asText()))));
         return words;
     }
 
-    private static List<String> words(String line) {
+    private static List<String> splitWords(String line) {
         var words = new ArrayList<String>();
-        Matcher word = WORD.matcher(line);
+        Matcher word = SHELL_WORD.matcher(line);
         while (word.find()) {
             words.add(word.group().replaceAll("[\"']", ""));
         }
         return words;
     }
 
-    /** A text with the defaults of its variables; others stay, as variables of the configuration. */
-    private static String filled(String text) {
+    /** Replaces Compose variables by their defaults. One without a default becomes a variable of the configuration. */
+    private static String expandVariables(String text) {
         return COMPOSE_VARIABLE
                 .matcher(text)
                 .replaceAll(m -> Matcher.quoteReplacement(m.group(2) == null ? "$" + m.group(1) : m.group(2)));

@@ -4,40 +4,49 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What the official Helm chart of NATS (1.0 to 2.14) makes of its values: the configuration that its pods share. */
+/**
+ * Reproduces the configuration that the official NATS Helm chart (1.0 to 2.14) renders from its values. Like the chart,
+ * it builds JSON in which {@code "<< value >>"} stands for an unquoted value.
+ */
 public final class HelmChart {
     private static final List<String> LISTENERS = List.of("leafnodes", "websocket", "mqtt", "cluster", "gateway");
+    private static final Map<String, Integer> DEFAULT_PORTS =
+            Map.of("leafnodes", 7422, "websocket", 8080, "mqtt", 1883, "cluster", 6222, "gateway", 7222);
     private static final String POD_NAME = "$(POD_NAME)";
 
     private final JsonNode values;
     private final String name;
 
     /**
-     * A release of the chart.
+     * Creates the model of one Helm release.
      *
-     * @param release its name, which the values do not have
+     * @param release the name of the release, which the values do not contain
      */
     public HelmChart(JsonNode values, String release) {
         this.values = values;
-        String chart = text(values, "nameOverride", "nats");
-        this.name = text(values, "fullnameOverride", release.contains(chart) ? release : release + "-" + chart);
+        String chart = stringOrDefault(values, "nameOverride", "nats");
+        this.name =
+                stringOrDefault(values, "fullnameOverride", release.contains(chart) ? release : release + "-" + chart);
     }
 
-    /** Returns whether these can be values of the chart. */
-    static boolean reads(JsonNode values) {
+    /** Returns whether a document looks like values of the chart. */
+    static boolean looksLikeValues(JsonNode values) {
         JsonNode config = values.path("config");
         return config.isObject()
                 && List.of("cluster", "jetstream", "nats", "merge", "monitor", "leafnodes").stream()
                         .anyMatch(config::has);
     }
 
-    /** The pods, whose names are those of the servers. */
+    /** Returns the names of the pods. */
     public List<String> pods() {
         JsonNode cluster = values.at("/config/cluster");
         int replicas =
@@ -45,7 +54,7 @@ public final class HelmChart {
         return IntStream.range(0, replicas).mapToObj(i -> name + "-" + i).toList();
     }
 
-    /** The variables of a pod, but for those that a secret of Kubernetes has. */
+    /** Returns the environment of a pod, without the variables that come from Kubernetes secrets. */
     public SortedMap<String, String> environment(String pod) {
         var environment = new TreeMap<String, String>();
         environment.put("POD_NAME", pod);
@@ -58,151 +67,161 @@ public final class HelmChart {
         return environment;
     }
 
-    /** The tag of the image, which begins with the release of nats-server; null if the values do not say it. */
+    /** Returns the nats-server version, or null if the values do not set an image tag that reveals it. */
     @Nullable
-    String tag() {
-        return values.at("/container/image/tag").asText(null);
+    ServerVersion version() {
+        return Deployment.versionOfImage(
+                "nats:" + values.at("/container/image/tag").asText());
     }
 
-    /** The text of {@code nats.conf}. */
+    /** Returns the text of {@code nats.conf}, which all pods share. */
     public String configuration() {
-        return made().toPrettyString()
+        return buildConfig()
+                .toPrettyString()
                 .replaceAll("\"[^\"]*\\$include\" : \"(.*)\",?", "include $1;")
                 .replaceAll("\"<<\\s+(.*?)\\s+>>\"", "$1");
     }
 
-    private ObjectNode made() {
+    private ObjectNode buildConfig() {
         JsonNode config = values.path("config");
-        ObjectNode out = JsonNodeFactory.instance.objectNode();
-        out.put("server_name", "<< $SERVER_NAME >>");
-        out.put("lame_duck_grace_period", "10s").put("lame_duck_duration", "30s");
-        out.put("pid_file", "/var/run/nats/nats.pid");
-        out.put("port", config.at("/nats/port").asInt(4222));
-        tls("nats", config.path("nats"), out);
+        ObjectNode block = JsonNodeFactory.instance.objectNode();
+        block.put("server_name", "<< $SERVER_NAME >>");
+        block.put("lame_duck_grace_period", "10s").put("lame_duck_duration", "30s");
+        block.put("pid_file", "/var/run/nats/nats.pid");
+        block.put("port", config.at("/nats/port").asInt(4222));
+        addTls("nats", config.path("nats"), block);
         for (String listener : LISTENERS) {
-            JsonNode own = config.path(listener);
-            if (own.path("enabled").asBoolean()) {
-                out.set(listener, changed(listener(listener, own), own));
+            JsonNode section = config.path(listener);
+            if (section.path("enabled").asBoolean()) {
+                block.set(listener, applyOverrides(buildListener(listener, section), section));
             }
         }
         JsonNode monitor = config.path("monitor");
         if (monitor.path("enabled").asBoolean(true)) {
             boolean tls = monitor.at("/tls/enabled").asBoolean();
-            out.put(tls ? "https_port" : "http_port", monitor.path("port").asInt(8222));
+            block.put(tls ? "https_port" : "http_port", monitor.path("port").asInt(8222));
         }
         if (config.at("/profiling/enabled").asBoolean()) {
-            out.put("prof_port", config.at("/profiling/port").asInt(65432));
+            block.put("prof_port", config.at("/profiling/port").asInt(65432));
         }
         JsonNode jetstream = config.path("jetstream");
         if (jetstream.path("enabled").asBoolean()) {
-            out.set("jetstream", changed(jetstream(jetstream), jetstream));
+            block.set("jetstream", applyOverrides(buildJetStream(jetstream), jetstream));
         }
         JsonNode resolver = config.path("resolver");
         if (resolver.path("enabled").asBoolean()) {
-            ObjectNode made = JsonNodeFactory.instance.objectNode().put("dir", text(resolver, "dir", "/data/resolver"));
-            out.set("resolver", changed(made, resolver));
+            ObjectNode target = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("dir", stringOrDefault(resolver, "dir", "/data/resolver"));
+            block.set("resolver", applyOverrides(target, resolver));
         }
-        return changed(out, config);
+        return applyOverrides(block, config);
     }
 
-    private ObjectNode listener(String listener, JsonNode own) {
-        int usual = List.of(7422, 8080, 1883, 6222, 7222).get(LISTENERS.indexOf(listener));
-        ObjectNode out = JsonNodeFactory.instance.objectNode();
-        out.put("port", own.path("port").asInt(usual));
+    private ObjectNode buildListener(String listener, JsonNode section) {
+        int defaultPort = Objects.requireNonNull(DEFAULT_PORTS.get(listener));
+        ObjectNode block = JsonNodeFactory.instance.objectNode();
+        block.put("port", section.path("port").asInt(defaultPort));
         switch (listener) {
-            case "cluster" -> cluster(own, out);
-            case "gateway" -> out.put("name", name);
-            case "leafnodes" -> out.put("no_advertise", true);
+            case "cluster" -> addClusterSettings(section, block);
+            case "gateway" -> block.put("name", name);
+            case "leafnodes" -> block.put("no_advertise", true);
             case "websocket" -> {
-                if (!own.at("/tls/enabled").asBoolean()) {
-                    out.put("no_tls", true);
+                if (!section.at("/tls/enabled").asBoolean()) {
+                    block.put("no_tls", true);
                 }
             }
             default -> {}
         }
-        tls(listener, own, out);
-        return out;
+        addTls(listener, section, block);
+        return block;
     }
 
-    private void cluster(JsonNode own, ObjectNode out) {
-        JsonNode urls = own.path("routeURLs");
-        String user = text(urls, "user", "");
-        String password = text(urls, "password", "");
-        boolean login = !user.isEmpty() && !password.isEmpty();
-        String domain = text(values.path("headlessService"), "name", name + "-headless")
+    private void addClusterSettings(JsonNode section, ObjectNode block) {
+        JsonNode urls = section.path("routeURLs");
+        String user = stringOrDefault(urls, "user", "");
+        String password = stringOrDefault(urls, "password", "");
+        boolean hasCredentials = !user.isEmpty() && !password.isEmpty();
+        String domain = stringOrDefault(values.path("headlessService"), "name", name + "-headless")
                 + (urls.path("useFQDN").asBoolean()
-                        ? "." + text(values, "namespaceOverride", "default") + ".svc."
-                                + text(urls, "k8sClusterDomain", "cluster.local")
+                        ? "." + stringOrDefault(values, "namespaceOverride", "default") + ".svc."
+                                + stringOrDefault(urls, "k8sClusterDomain", "cluster.local")
                         : "");
-        out.put("name", name).put("no_advertise", own.path("noAdvertise").asBoolean(true));
-        ArrayNode routes = out.putArray("routes");
-        pods().forEach(pod -> routes.add((own.at("/tls/enabled").asBoolean() ? "tls://" : "nats://")
-                + (login ? SecretFiles.encoded(user) + ":" + SecretFiles.encoded(password) + "@" : "")
-                + pod + "." + domain + ":" + out.path("port").asInt()));
-        if (login) {
-            out.putObject("authorization").put("user", user).put("password", password);
+        block.put("name", name).put("no_advertise", section.path("noAdvertise").asBoolean(true));
+        ArrayNode routes = block.putArray("routes");
+        String scheme = section.at("/tls/enabled").asBoolean() ? "tls://" : "nats://";
+        String credentials =
+                hasCredentials ? SecretFiles.encodeForUrl(user) + ":" + SecretFiles.encodeForUrl(password) + "@" : "";
+        int port = block.path("port").asInt();
+        pods().forEach(pod -> routes.add(scheme + credentials + pod + "." + domain + ":" + port));
+        if (hasCredentials) {
+            block.putObject("authorization").put("user", user).put("password", password);
         }
     }
 
-    private void tls(String listener, JsonNode own, ObjectNode out) {
-        JsonNode tls = own.path("tls");
+    private void addTls(String listener, JsonNode section, ObjectNode block) {
+        JsonNode tls = section.path("tls");
         if (!tls.path("enabled").asBoolean()) {
             return;
         }
-        ObjectNode made = JsonNodeFactory.instance.objectNode();
+        ObjectNode target = JsonNodeFactory.instance.objectNode();
         if (tls.hasNonNull("secretName")) {
-            String directory = text(tls, "dir", "/etc/nats-certs/" + listener).replaceFirst("/$", "") + "/";
-            made.put("cert_file", directory + text(tls, "cert", "tls.crt"));
-            made.put("key_file", directory + text(tls, "key", "tls.key"));
+            String directory =
+                    stringOrDefault(tls, "dir", "/etc/nats-certs/" + listener).replaceFirst("/$", "") + "/";
+            target.put("cert_file", directory + stringOrDefault(tls, "cert", "tls.crt"));
+            target.put("key_file", directory + stringOrDefault(tls, "key", "tls.key"));
         }
-        JsonNode authority = values.path("tlsCA");
-        if (authority.path("enabled").asBoolean()
-                && (authority.hasNonNull("configMapName") || authority.hasNonNull("secretName"))) {
-            made.put(
+        JsonNode certificateAuthority = values.path("tlsCA");
+        if (certificateAuthority.path("enabled").asBoolean()
+                && (certificateAuthority.hasNonNull("configMapName")
+                        || certificateAuthority.hasNonNull("secretName"))) {
+            target.put(
                     "ca_file",
-                    text(authority, "dir", "/etc/nats-ca-cert").replaceFirst("/$", "") + "/"
-                            + text(authority, "key", "ca.crt"));
+                    stringOrDefault(certificateAuthority, "dir", "/etc/nats-ca-cert")
+                                    .replaceFirst("/$", "") + "/"
+                            + stringOrDefault(certificateAuthority, "key", "ca.crt"));
         }
-        out.set("tls", changed(made, tls));
+        block.set("tls", applyOverrides(target, tls));
     }
 
-    private static ObjectNode jetstream(JsonNode own) {
-        ObjectNode out = JsonNodeFactory.instance.objectNode();
-        JsonNode memory = own.path("memoryStore");
-        String size = text(memory, "maxSize", memory.has("maxSize") ? "" : "1Gi");
+    private static ObjectNode buildJetStream(JsonNode section) {
+        ObjectNode block = JsonNodeFactory.instance.objectNode();
+        JsonNode memory = section.path("memoryStore");
+        String size = stringOrDefault(memory, "maxSize", memory.has("maxSize") ? "" : "1Gi");
         if (!memory.path("enabled").asBoolean()) {
-            out.put("max_memory_store", 0);
+            block.put("max_memory_store", 0);
         } else if (!size.isEmpty()) {
-            out.put("max_memory_store", "<< " + size + " >>");
+            block.put("max_memory_store", "<< " + size + " >>");
         }
-        JsonNode file = own.path("fileStore");
+        JsonNode file = section.path("fileStore");
         if (!file.path("enabled").asBoolean(true)) {
-            return out.put("max_file_store", 0);
+            return block.put("max_file_store", 0);
         }
-        out.put("store_dir", text(file, "dir", "/data"));
+        block.put("store_dir", stringOrDefault(file, "dir", "/data"));
         JsonNode volume = file.path("pvc");
-        String most = text(file, "maxSize", volume.path("enabled").asBoolean(true) ? text(volume, "size", "10Gi") : "");
-        return most.isEmpty() ? out : out.put("max_file_store", "<< " + most + " >>");
+        String maxFileSize = stringOrDefault(
+                file, "maxSize", volume.path("enabled").asBoolean(true) ? stringOrDefault(volume, "size", "10Gi") : "");
+        return maxFileSize.isEmpty() ? block : block.put("max_file_store", "<< " + maxFileSize + " >>");
     }
 
-    /** Applies what the values say in {@code merge} and {@code patch}. */
-    private static ObjectNode changed(ObjectNode made, JsonNode by) {
-        merge(made, by.path("merge"));
-        by.path("patch").forEach(change -> {
+    /** Applies the chart's {@code merge} and {@code patch} (JSON Patch) values to a block. */
+    private static ObjectNode applyOverrides(ObjectNode target, JsonNode overrides) {
+        merge(target, overrides.path("merge"));
+        overrides.path("patch").forEach(change -> {
             String path = change.path("path").asText();
             int slash = path.lastIndexOf('/');
-            String last = path.substring(slash + 1).replace("~1", "/").replace("~0", "~");
-            JsonNode around = made.at(path.substring(0, Math.max(0, slash)));
-            if (around instanceof ObjectNode block) {
-                block.remove(last);
+            String key = path.substring(slash + 1).replace("~1", "/").replace("~0", "~");
+            JsonNode parent = target.at(path.substring(0, Math.max(0, slash)));
+            if (parent instanceof ObjectNode block) {
+                block.remove(key);
                 if (change.has("value")) {
-                    block.set(last, change.path("value"));
+                    block.set(key, change.path("value"));
                 }
-            } else if (around instanceof ArrayNode list && change.has("value")) {
+            } else if (parent instanceof ArrayNode list && change.has("value")) {
                 list.add(change.path("value"));
             }
         });
-        return made;
+        return target;
     }
 
     private static void merge(ObjectNode into, JsonNode from) {
@@ -215,9 +234,9 @@ public final class HelmChart {
         });
     }
 
-    /** A text that is set; empty counts as not set, as in the chart. */
-    private static String text(JsonNode around, String key, String otherwise) {
-        String text = around.path(key).asText("");
-        return text.isEmpty() || around.path(key).isNull() ? otherwise : text;
+    /** Returns a string value. As in the chart, an empty one counts as unset. */
+    private static String stringOrDefault(JsonNode parent, String key, String defaultValue) {
+        String text = parent.path(key).asText("");
+        return text.isEmpty() || parent.path(key).isNull() ? defaultValue : text;
     }
 }

@@ -15,18 +15,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The digests that servers report if the official Helm chart made their configurations from compiled values: it adds settings
- * of its own, so they are not those of the compiled configurations.
+ * Computes the configuration digests that servers report when the official Helm chart deploys the compiled values. The
+ * chart adds settings of its own, so they differ from the digests of the compiled configurations.
  */
 public final class PodDigests {
     private PodDigests() {}
 
     /**
-     * The digest of each server.
+     * Returns the digest of each server, except where it depends on an unknown variable. The result is empty if the
+     * chart cannot deploy the cluster.
      *
-     * @param environment the value that a variable has on the servers; null if that is not known here
-     * @return without the servers whose digest depends on something that is not known here; empty if the chart cannot run the
-     *     cluster
+     * @param environment returns the value that a variable has on the servers, or null if it is unknown
      */
     public static Map<ServerName, String> of(
             ClusterModel cluster, ConfigCompiler compiler, UnaryOperator<@Nullable String> environment) {
@@ -36,8 +35,11 @@ public final class PodDigests {
                     YamlReader.read(file.path(), file.text()).value());
             var chart = new HelmChart(JsonView.of(values.root()), "");
             for (String pod : chart.pods()) {
-                Map<String, String> own = chart.environment(pod);
-                ConfigDigest.of(chart.configuration(), "", v -> own.containsKey(v) ? own.get(v) : environment.apply(v))
+                Map<String, String> podEnvironment = chart.environment(pod);
+                ConfigDigest.of(
+                                chart.configuration(),
+                                "",
+                                v -> podEnvironment.containsKey(v) ? podEnvironment.get(v) : environment.apply(v))
                         .ifPresent(d -> digests.put(new ServerName(pod), d));
             }
         }

@@ -3,15 +3,16 @@ package io.stretchc.importer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A secret of the configurations from which a topology is made.
+ * A secret that was found in an imported configuration.
  *
- * @param setting the setting that has it in a file of its own; null if configurations refer to it as a variable
- * @param place where the value stands
- * @param outside whether the servers have it in their environment now
+ * @param setting the setting that holds it in a file of its own; null if configurations refer to it as a variable
+ * @param location the file and line of the value
+ * @param isFromEnvironment whether the servers already read it from their environment
  */
-public record Secret(@Nullable String setting, String value, String place, boolean outside) {
+public record Secret(@Nullable String setting, String value, String location, boolean isFromEnvironment) {
+    /** Omits the value, so that it cannot reach a message or a log. */
     @Override
     public String toString() {
-        return "the secret of " + place;
+        return "the secret of " + location;
     }
 }

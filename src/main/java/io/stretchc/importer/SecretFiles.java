@@ -19,60 +19,71 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the servers of an imported topology read besides their configurations.
+ * The secrets that the servers of an imported topology need besides their configurations.
  *
- * @param texts the files with secrets, by their paths beside {@code accounts.conf}
- * @param places the places of the secrets in each of them
- * @param kept environment variables that the servers have now, each with the place that refers to it
- * @param wanted environment variables that they lack, each with the place of its value; they get them only by a start
+ * @param texts the content of each file with secrets, by its path relative to {@code accounts.conf}
+ * @param places for each of these files, where its secrets were found
+ * @param kept the environment variables that the servers already have, each with the location that refers to it
+ * @param wanted the environment variables that they lack, each with the location of its value; these need a restart
  */
 public record SecretFiles(
         SortedMap<String, String> texts,
         SortedMap<String, String> places,
         SortedMap<String, String> kept,
         SortedMap<String, String> wanted) {
+    /** Stands for the credentials in the URL lists of {@link RouteLogin}. */
+    private static final String CREDENTIALS_PLACEHOLDER = "USER:PASSWORD@";
     /**
-     * Finds what the compiled configurations refer to.
+     * Collects the secrets that the compiled configurations refer to.
      *
-     * @param running the servers with their former configurations
+     * @param running the configurations that were imported
      */
     public static SecretFiles of(
-            TopologyImport.Imported made, List<ServerConf> running, ClusterModel cluster, ConfigCompiler compiler) {
+            TopologyImport.Imported imported, List<ServerConf> running, ClusterModel cluster, ConfigCompiler compiler) {
         var files = new SecretFiles(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-        made.secrets().forEach((name, secret) -> {
+        imported.secrets().forEach((name, secret) -> {
             if (secret.setting() != null) {
-                files.add(SecretNames.file(name), secret.setting(), ConfText.quoted(secret.value()), secret.place());
+                files.addToFile(
+                        SecretRegistry.passwordFile(name),
+                        secret.setting(),
+                        ConfText.quoted(secret.value()),
+                        secret.location());
             }
         });
-        files.variables(null, compiler.accounts(cluster).text(), made.secrets(), Map.of());
+        files.assignVariables(null, compiler.accounts(cluster).text(), imported.secrets(), Map.of());
         for (ServerModel server : cluster.servers()) {
             String file =
                     server.extra().get("include") instanceof Setting.Text text ? server.named(text.value()) : null;
             String text = compiler.servers(cluster, server::equals).get(0).text();
-            files.variables(file, text, made.secrets(), addresses(server, cluster, running));
+            files.assignVariables(file, text, imported.secrets(), findUrlVariables(server, cluster, running));
         }
         return files;
     }
 
-    private void variables(
-            @Nullable String file, String text, Map<String, Secret> secrets, Map<String, String> addresses) {
+    /**
+     * Assigns each variable of a compiled configuration to the environment or to a file.
+     *
+     * @param file the file that the configuration includes; null if it has none
+     */
+    private void assignVariables(
+            @Nullable String file, String text, Map<String, Secret> secrets, Map<String, String> urls) {
         for (String name : SettingChanges.variables(SettingChanges.read(text, ""))) {
             Secret secret = secrets.get(name);
-            String value = secret == null ? addresses.get(name) : ConfText.quoted(secret.value());
-            String place = secret == null ? "" : secret.place();
-            if (secret != null && secret.outside()) {
-                kept.put(name, place);
+            String value = secret == null ? urls.get(name) : ConfText.quoted(secret.value());
+            String location = secret == null ? "" : secret.location();
+            if (secret != null && secret.isFromEnvironment()) {
+                kept.put(name, location);
             } else if (file == null || value == null) {
-                boolean quotes = secret != null && !readsAsWritten(secret.value());
-                wanted.put(name, place + (quotes ? ", with quotes inside: " + name + "='\"...\"'" : ""));
+                boolean needsInnerQuotes = secret != null && !isReadAsString(secret.value());
+                wanted.put(name, location + (needsInnerQuotes ? ", with quotes inside: " + name + "='\"...\"'" : ""));
             } else {
-                add(file, name, value, place);
+                addToFile(file, name, value, location);
             }
         }
     }
 
-    /** Returns whether nats-server takes the value of a variable for this text, and not for a number or a list. */
-    private static boolean readsAsWritten(String value) {
+    /** Returns whether nats-server reads a variable with this value as that string, and not as a number or a list. */
+    private static boolean isReadAsString(String value) {
         try {
             return value.equals(ConfReader.plain().read("", "value=" + value).get("value"));
         } catch (ConfException e) {
@@ -80,61 +91,67 @@ public record SecretFiles(
         }
     }
 
-    private void add(String file, String setting, String value, String place) {
+    private void addToFile(String file, String setting, String value, String location) {
         String line = setting + ": " + value + "\n";
         if (!texts.getOrDefault(file, "").contains(line)) {
             texts.merge(file, line, String::concat);
-            if (!place.isEmpty()) {
-                places.merge(file, place, (one, other) -> one + ", " + other);
+            if (!location.isEmpty()) {
+                places.merge(file, location, (one, other) -> one + ", " + other);
             }
         }
     }
 
-    /** The addresses with a login that a configuration takes from variables, in the grammar of nats-server. */
-    private static Map<String, String> addresses(ServerModel server, ClusterModel cluster, List<ServerConf> running) {
-        var addresses = new TreeMap<String, String>();
-        String routes = RouteLogin.variable(server);
-        String login = routes == null ? null : routeLogin(running); // which reads the routes of all servers
-        if (routes != null && login != null) {
-            addresses.put(routes, RouteLogin.form(cluster.routes()).replace("USER:PASSWORD@", login));
+    /** Returns the lists of URLs with credentials that a server reads from variables, in configuration syntax. */
+    private static Map<String, String> findUrlVariables(
+            ServerModel server, ClusterModel cluster, List<ServerConf> running) {
+        var urls = new TreeMap<String, String>();
+        String routesVariable = RouteLogin.variable(server);
+        String routeCredentials = routesVariable == null ? null : findRouteCredentials(running);
+        if (routesVariable != null && routeCredentials != null) {
+            urls.put(
+                    routesVariable,
+                    RouteLogin.form(cluster.routes()).replace(CREDENTIALS_PLACEHOLDER, routeCredentials));
         }
         if (cluster.gateway() != null) {
-            cluster.gateway().clusters().forEach(other -> {
-                String variable = RouteLogin.variable(server, other.name());
-                String own = login(running.stream()
+            cluster.gateway().clusters().forEach(remote -> {
+                String variable = RouteLogin.variable(server, remote.name());
+                String credentials = findCredentials(running.stream()
                         .flatMap(s -> s.meaning().block("gateway").list("gateways").stream())
                         .filter(g ->
-                                g instanceof ConfBlock block && other.name().equals(block.get("name")))
+                                g instanceof ConfBlock block && remote.name().equals(block.get("name")))
                         .flatMap(g -> ((ConfBlock) g).list("urls").stream()));
-                if (variable != null && own != null) {
-                    addresses.put(variable, RouteLogin.form(other.hosts()).replace("USER:PASSWORD@", own));
+                if (variable != null && credentials != null) {
+                    urls.put(variable, RouteLogin.form(remote.hosts()).replace(CREDENTIALS_PLACEHOLDER, credentials));
                 }
             });
         }
-        addresses.replaceAll((name, list) -> list.replaceAll("([^\\[\\], ]+)", "\"$1\""));
-        return addresses;
+        urls.replaceAll((name, list) -> list.replaceAll("([^\\[\\], ]+)", "\"$1\""));
+        return urls;
     }
 
-    /** The login of routes as it stands in their addresses: as there now, or else from what servers ask for; null without one. */
-    static @Nullable String routeLogin(List<ServerConf> running) {
-        String there = login(running.stream().flatMap(s -> s.meaning().block("cluster").list("routes").stream()));
-        ConfBlock asked = running.get(0).meaning().block("cluster").block("authorization");
-        String user = asked.text("user");
-        String password = asked.text("password");
-        return there != null || user == null || password == null
-                ? there
-                : encoded(user) + ":" + encoded(password) + "@";
+    /**
+     * Returns {@code user:password@} from the route URLs, or else from the route authorization; null if neither has it.
+     */
+    static @Nullable String findRouteCredentials(List<ServerConf> running) {
+        String fromUrls =
+                findCredentials(running.stream().flatMap(s -> s.meaning().block("cluster").list("routes").stream()));
+        ConfBlock authorization = running.get(0).meaning().block("cluster").block("authorization");
+        String user = authorization.text("user");
+        String password = authorization.text("password");
+        if (fromUrls == null && user != null && password != null) {
+            return encodeForUrl(user) + ":" + encodeForUrl(password) + "@";
+        }
+        return fromUrls;
     }
 
-    /** A text as it stands in an address. */
-    static String encoded(String text) {
+    /** Percent-encodes a user name or password for a URL. */
+    static String encodeForUrl(String text) {
         return Messages.percent(text, "-._~");
     }
 
-    /** What stands before the host in the first address with a login; null if there is none. */
-    private static @Nullable String login(Stream<?> addresses) {
-        return addresses
-                .map(Object::toString)
+    /** Returns {@code user:password@} from the first URL that has credentials, or null. */
+    private static @Nullable String findCredentials(Stream<?> urls) {
+        return urls.map(Object::toString)
                 .filter(u -> u.matches("[^@]*://.*@[^@/]*/?"))
                 .map(u -> u.substring(u.indexOf("://") + 3, u.lastIndexOf('@') + 1))
                 .findFirst()

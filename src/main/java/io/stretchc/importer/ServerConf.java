@@ -9,6 +9,7 @@ import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -18,11 +19,10 @@ import org.jspecify.annotations.Nullable;
  * The configuration of a running server.
  *
  * @param file where it was read from; empty if the server reported it
- * @param name the name of the server
- * @param named whether the configuration says the name, or it was guessed from that of the file
- * @param meaning its settings in one form
- * @param release the release that runs it; null if that is not known
- * @param digest the digest that a server reports when it runs this file; null if that is not known
+ * @param named whether the configuration sets {@code server_name}; otherwise the name is a guess
+ * @param meaning its settings, normalized by {@link ConfMeaning}
+ * @param release the nats-server version; null if it is unknown
+ * @param digest the digest that a server reports when it runs this file; null if it is unknown
  */
 public record ServerConf(
         String file,
@@ -31,51 +31,54 @@ public record ServerConf(
         ConfBlock meaning,
         @Nullable ServerVersion release,
         @Nullable String digest) {
-    private static final List<String> RUNNING = List.of(
+    static final String ALL_INTERFACES = "0.0.0.0";
+    /** Joins the files under {@code include}, where the reader lists those that it could not find. */
+    static final String INCLUDE_SEPARATOR = ", ";
+
+    private static final long DEFAULT_ROUTE_PORT = 6222;
+    private static final List<String> SERVER_KEYS = List.of(
             "server_name", "listen", "port", "cluster", "jetstream", "leafnodes", "gateway", "http", "http_port");
 
-    private static final Pattern FILE = Pattern.compile("include|.*_file|credentials");
+    private static final Pattern FILE_SETTING = Pattern.compile("include|.*_file|credentials");
 
-    /** A configuration whose release is not known. */
+    /** Creates a configuration with an unknown version and digest. */
     public ServerConf(String file, String name, boolean named, ConfBlock meaning) {
         this(file, name, named, meaning, null, null);
     }
 
-    /** The same configuration, run by this release. */
     public ServerConf on(@Nullable ServerVersion version) {
         return new ServerConf(file, name, named, meaning, version, digest);
     }
 
-    /** This configuration with the digest of its file. */
-    public ServerConf withDigest(@Nullable String value) {
-        return new ServerConf(file, name, named, meaning, release, value);
+    public ServerConf withDigest(@Nullable String newDigest) {
+        return new ServerConf(file, name, named, meaning, release, newDigest);
     }
 
-    /** Reads what a configuration means; the name of a server that has none is that of its file. */
+    /** Normalizes a configuration. A server without {@code server_name} is named after its file. */
     public static ServerConf of(String file, ConfBlock conf) {
-        return of(file, fileName(file), conf);
+        return of(file, nameFromFile(file), conf);
     }
 
-    /** Reads what a configuration means; a server without a name in it has another one. */
-    public static ServerConf of(String file, String otherwise, ConfBlock conf) {
-        ConfBlock meaning = ConfMeaning.of(conf);
-        String name = meaning.text("server_name");
-        return new ServerConf(file, name == null ? otherwise : name, name != null, meaning);
+    /** Normalizes a configuration, with a default name for a server without {@code server_name}. */
+    public static ServerConf of(String file, String defaultName, ConfBlock conf) {
+        ConfBlock normalized = ConfMeaning.of(conf);
+        String name = normalized.text("server_name");
+        return new ServerConf(file, name == null ? defaultName : name, name != null, normalized);
     }
 
-    /** The settings that a server reported. They contain no users, permissions, secrets and certificate files. */
+    /** Wraps the settings that a server reported. They contain no users, permissions, secrets or certificate files. */
     public static ServerConf reported(ConfBlock conf) {
         return of("", conf);
     }
 
-    /** Returns whether these are only the settings that the server reported. */
+    /** Returns whether the server reported these settings, as opposed to their being read from a file. */
     public boolean reported() {
         return file.isEmpty();
     }
 
     /**
-     * The servers that run with this configuration: those that its routes lead to, if it takes the name of the server from the
-     * environment, as in a StatefulSet of Kubernetes; otherwise one.
+     * Returns the servers that run with this configuration. If it takes {@code server_name} from the environment, as in
+     * a Kubernetes StatefulSet, that is one server for each route; otherwise it is this one.
      */
     public List<ServerConf> servers() {
         List<String> names = routes().stream()
@@ -86,80 +89,81 @@ public record ServerConf(
         return !(meaning.get("server_name") instanceof Unset) || names.size() < 2
                 ? List.of(this)
                 : names.stream()
-                        .map(n -> new ServerConf(file, n, true, meaning.with("server_name", n), release, null))
+                        .map(n -> new ServerConf(
+                                file, n, /* named= */ true, meaning.with("server_name", n), release, null))
                         .toList();
     }
 
-    /** Returns whether a server can run with this: it says on which address, or has a part of a server. */
+    /** Returns whether a file looks like the main configuration of a server, and not like an included fragment. */
     public static boolean runs(ConfBlock conf) {
-        return conf.keySet().stream().anyMatch(k -> RUNNING.contains(k.toLowerCase(Locale.ROOT)));
+        return conf.keySet().stream().anyMatch(k -> SERVER_KEYS.contains(k.toLowerCase(Locale.ROOT)));
     }
 
-    /** Name of the cluster, which is that of its gateway too; null if it is in none. */
+    /** Returns the name of the cluster, or else that of the gateway; null if there is neither. */
     public @Nullable String cluster() {
         String name = meaning.block("cluster").text("name");
         return name == null ? meaning.block("gateway").text("name") : name;
     }
 
-    /** Returns whether the server connects to others as one cluster, even if that has no name. */
+    /** Returns whether the server has routes or gateways, even if its cluster has no name. */
     public boolean clustered() {
         return meaning.containsKey("cluster") || meaning.containsKey("gateway");
     }
 
-    /** The environment variables from which it takes values. */
+    /** Returns the environment variables that the configuration reads. */
     public Set<String> environment() {
         Set<String> names = SettingChanges.variables(meaning);
-        meaning.visit((around, name, value) -> {
-            Place place = around.place(name);
-            if (place != null && place.outside() && place.variable() != null) {
-                names.add(place.variable());
+        meaning.visit((parent, name, value) -> {
+            Place location = parent.place(name);
+            if (location != null && location.outside() && location.variable() != null) {
+                names.add(location.variable());
             }
         });
         return names;
     }
 
-    /** The files from which its settings come, and those that it names, such as certificates. */
+    /** Returns the files that the settings come from, and those that they refer to, such as certificates. */
     public Set<String> files() {
         return files(meaning);
     }
 
-    /** The same of a configuration alone. */
+    /** Returns the files that a configuration comes from or refers to. */
     public static Set<String> files(ConfBlock configuration) {
         var files = new TreeSet<String>();
-        configuration.visit((around, name, value) -> {
-            Place place = around.place(name);
-            if (place != null) {
-                files.add(place.file());
+        configuration.visit((parent, name, value) -> {
+            Place location = parent.place(name);
+            if (location != null) {
+                files.add(location.file());
             }
-            if (value instanceof String text && FILE.matcher(name).matches()) {
-                files.addAll(List.of(text.split(", ", -1)));
+            if (value instanceof String text && FILE_SETTING.matcher(name).matches()) {
+                files.addAll(List.of(text.split(INCLUDE_SEPARATOR, -1)));
             }
         });
         return files;
     }
 
-    /** The addresses of its routes, without scheme and login. */
+    /** Returns the routes as {@code host:port}. */
     public List<String> routes() {
-        return addresses(meaning.block("cluster").list("routes"));
+        return addressesOf(meaning.block("cluster").list("routes"));
     }
 
-    /** These addresses, without scheme and login. */
-    static List<String> addresses(List<?> urls) {
-        return urls.stream().map(u -> address(u.toString())).toList();
+    static List<String> addressesOf(List<?> urls) {
+        return urls.stream().map(u -> addressOf(u.toString())).toList();
     }
 
-    /** The port on which a block listens; null if it does not. */
-    static @Nullable Long port(ConfBlock block) {
+    /** Returns the port on which a block listens, or null. */
+    static @Nullable Long listenPort(ConfBlock block) {
         return HostPort.port(block.text("listen"));
     }
 
-    /** The host on which a block listens, and {@code 0.0.0.0} for all. */
-    static String host(ConfBlock block) {
+    /** Returns the host on which a block listens. */
+    static String listenHost(ConfBlock block) {
         String listen = block.text("listen");
-        return listen == null ? "0.0.0.0" : HostPort.host(listen);
+        return listen == null ? ALL_INTERFACES : HostPort.host(listen);
     }
 
-    static String address(String url) {
+    /** Returns the {@code host:port} of a URL, without its scheme, credentials and path. */
+    static String addressOf(String url) {
         int scheme = url.indexOf("://");
         String rest = scheme < 0 ? url : url.substring(scheme + 3);
         int slash = rest.indexOf('/');
@@ -167,12 +171,31 @@ public record ServerConf(
         return address.substring(address.lastIndexOf('@') + 1);
     }
 
-    private static String fileName(String file) {
+    /** Derives a server name from a file name or, if that is a generic one like nats.conf, from its directory. */
+    private static String nameFromFile(String file) {
         String[] parts = file.split("/", -1);
-        String last = parts[parts.length - 1].replaceFirst("\\.[a-z0-9]+$", "");
-        boolean usual = last.matches("(?i)nats(-server)?|gnatsd|server|config|nats-config");
+        String baseName = parts[parts.length - 1].replaceFirst("\\.[a-z0-9]+$", "");
+        boolean isGeneric = baseName.matches("(?i)nats(-server)?|gnatsd|server|config|nats-config");
         String directory = parts.length > 1 ? parts[parts.length - 2] : "";
-        String name = usual && directory.matches(".*\\w.*") ? directory : last;
+        String name = isGeneric && directory.matches(".*\\w.*") ? directory : baseName;
         return name.replaceAll("[^A-Za-z0-9_.-]", "_").replaceFirst("^[.-]+", "_");
+    }
+
+    /** Returns the port on which the server listens for routes. */
+    long routePort() {
+        return Objects.requireNonNullElse(listenPort(meaning.block("cluster")), DEFAULT_ROUTE_PORT);
+    }
+
+    /** Returns whether leaf nodes join a fixed account without credentials, which {@code leaf_listener} expresses. */
+    boolean hasAnonymousLeafAccount() {
+        return meaning.block("leafnodes").block("authorization").keySet().equals(Set.of("account"));
+    }
+
+    /** Replaces the server's name in a value by its placeholder, so that several servers can share the value. */
+    String insertPlaceholder(String value) {
+        if (!named || name.length() < 2) {
+            return value;
+        }
+        return value.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(name) + "(?![A-Za-z0-9])", "{server}");
     }
 }

@@ -8,41 +8,45 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sites that the servers seem to be in: by a tag that says where a server is, or else by what stands before the number in
- * its name.
+ * The sites that the servers seem to be in, judging by a location tag, or else by their names without trailing numbers.
  *
- * @param reason what the guess rests on, as the end of a sentence
+ * @param reason what the guess is based on, as the end of a sentence
  */
 record SiteGuess(Map<String, List<ServerConf>> sites, String reason) {
-    private static final List<String> TAGS = List.of(
+    private static final List<String> LOCATION_TAG_PREFIXES = List.of(
             "dc:", "site:", "datacenter:", "az:", "zone:", "availability-zone:", "region:", "location:", "rack:");
 
-    /** Where a server is that does not say it; no name is empty. */
-    private static final String NOWHERE = "";
+    /** The site of a server without the tag. It cannot collide with a real site, whose name is never empty. */
+    private static final String UNTAGGED = "";
+
+    private static final String DEFAULT_SITE = "main";
+    private static final int MAX_NAME_LENGTH = 64;
 
     static SiteGuess of(List<ServerConf> servers) {
-        for (String prefix : TAGS) {
-            Map<String, List<ServerConf>> sites = grouped(servers, s -> tag(s, prefix));
-            if (sites.size() > 1 && !sites.containsKey(NOWHERE)) {
-                return new SiteGuess(named(sites), "a guess from the tag `" + prefix + "` of the servers.");
+        for (String prefix : LOCATION_TAG_PREFIXES) {
+            Map<String, List<ServerConf>> sites = groupBySite(servers, s -> siteFromTag(s, prefix));
+            if (sites.size() > 1 && !sites.containsKey(UNTAGGED)) {
+                return new SiteGuess(
+                        renameNumberedSites(sites), "a guess from the tag `" + prefix + "` of the servers.");
             }
         }
         Map<String, List<ServerConf>> sites =
-                grouped(servers, s -> name(s.name().replaceFirst("[-_.]?\\d+$", "")));
+                groupBySite(servers, s -> toSiteName(s.name().replaceFirst("[-_.]?\\d+$", "")));
         return sites.size() > 1 && sites.size() < servers.size()
                 ? new SiteGuess(sites, "a guess from the names of the servers.")
                 : new SiteGuess(
-                        Map.of("main", servers),
+                        Map.of(DEFAULT_SITE, servers),
                         "neither tags nor names say where the servers are, so all are in one.");
     }
 
-    private static Map<String, List<ServerConf>> grouped(List<ServerConf> servers, Function<ServerConf, String> site) {
+    private static Map<String, List<ServerConf>> groupBySite(
+            List<ServerConf> servers, Function<ServerConf, String> site) {
         return servers.stream().collect(Collectors.groupingBy(site, LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** The site of a server; null if there is only one, or if the server is not known. */
+    /** Returns the site of a server; null if there is only one site, or if the server is unknown. */
     @Nullable
-    String site(@Nullable String server) {
+    String siteOf(@Nullable String server) {
         return sites.size() == 1
                 ? null
                 : sites.entrySet().stream()
@@ -53,36 +57,36 @@ record SiteGuess(Map<String, List<ServerConf>> sites, String reason) {
                         .orElse(null);
     }
 
-    /** Sites with numbers for names, under what the names of their servers begin with if that tells them apart. */
-    private static Map<String, List<ServerConf>> named(Map<String, List<ServerConf>> sites) {
-        var named = new LinkedHashMap<String, List<ServerConf>>();
-        sites.forEach((site, servers) -> named.put(name(start(servers)), servers));
-        boolean numbers = sites.keySet().stream().allMatch(s -> s.matches("\\d+"));
-        return numbers && named.size() == sites.size() && !named.containsKey("main") ? named : sites;
+    /** Renames sites that are only numbered after the common prefix of their servers, if those prefixes differ. */
+    private static Map<String, List<ServerConf>> renameNumberedSites(Map<String, List<ServerConf>> sites) {
+        var renamed = new LinkedHashMap<String, List<ServerConf>>();
+        sites.forEach((site, servers) -> renamed.put(toSiteName(commonNamePrefix(servers)), servers));
+        boolean areAllNumbers = sites.keySet().stream().allMatch(s -> s.matches("\\d+"));
+        return areAllNumbers && renamed.size() == sites.size() && !renamed.containsKey(DEFAULT_SITE) ? renamed : sites;
     }
 
-    /** What the names of all these servers begin with. */
-    private static String start(List<ServerConf> servers) {
-        String start = servers.get(0).name();
-        for (ServerConf s : servers) {
-            while (!s.name().startsWith(start)) {
-                start = start.substring(0, start.length() - 1);
+    /** Returns the common prefix of the server names, without a trailing number. */
+    private static String commonNamePrefix(List<ServerConf> servers) {
+        String commonPrefix = servers.get(0).name();
+        for (ServerConf server : servers) {
+            while (!server.name().startsWith(commonPrefix)) {
+                commonPrefix = commonPrefix.substring(0, commonPrefix.length() - 1);
             }
         }
-        return start.replaceFirst("[-_.]?\\d*$", "");
+        return commonPrefix.replaceFirst("[-_.]?\\d*$", "");
     }
 
-    private static String tag(ServerConf server, String prefix) {
+    private static String siteFromTag(ServerConf server, String prefix) {
         List<String> values = server.meaning().list("server_tags").stream()
                 .map(Object::toString)
                 .filter(t -> t.startsWith(prefix))
                 .distinct()
                 .toList();
-        return values.size() == 1 ? name(values.get(0).substring(prefix.length())) : NOWHERE;
+        return values.size() == 1 ? toSiteName(values.get(0).substring(prefix.length())) : UNTAGGED;
     }
 
-    private static String name(String text) {
+    private static String toSiteName(String text) {
         String name = text.replaceAll("[^A-Za-z0-9_-]", "_").replaceFirst("^-+", "_");
-        return name.isEmpty() ? "main" : name.substring(0, Math.min(64, name.length()));
+        return name.isEmpty() ? DEFAULT_SITE : name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()));
     }
 }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stream of a running cluster.
  *
- * @param settings its configuration as the API of JetStream reports it
- * @param leader the server that leads it; null if none does
+ * @param settings its configuration, as the JetStream API reports it
+ * @param leader the name of its leader; null if it has none
  */
 public record StreamConf(
         String account, ConfBlock settings, @Nullable String leader) {}

@@ -10,74 +10,74 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces a configuration to the settings that servers report (2.9 to 2.15), so that it can be compared with a report.
+ * Reduces a configuration to the settings that servers report (2.9 to 2.15), so that a file can be compared with a
+ * report.
  */
 public final class ToldSettings {
-    private static final String ANNOUNCED = "client_advertise";
+    private static final String CLIENT_ADVERTISE = "client_advertise";
 
-    /** A block, then the settings in it that servers report. */
-    private static final Map<String, Map<String, String>> TOLD =
-            ConfMeaning.names(PackagedText.table("release/told.txt"));
+    /** The names of the reported settings, by block. */
+    private static final Map<String, Map<String, String>> REPORTED_BY_BLOCK =
+            ConfMeaning.names(PackagedText.table("release/reported.txt"));
 
     private ToldSettings() {}
 
     /**
-     * The settings of a configuration that can be compared with another one, if a server reported one of the two.
-     *
-     * @param configuration its meaning, as {@link ConfMeaning} gives it
+     * Returns the part of a configuration that can be compared with another. One of the two is a server's report, and
+     * both are normalized by {@link ConfMeaning}.
      */
     public static ConfBlock of(ConfBlock configuration, ConfBlock other) {
-        ConfBlock told = part(configuration, other, "top");
-        clients(told, configuration, other);
-        monitoring(told, configuration, other, "http");
-        monitoring(told, configuration, other, "https");
-        return told;
+        ConfBlock result = reduceBlock(configuration, other, "top");
+        reduceClientAddress(result, configuration, other);
+        reduceMonitoringAddress(result, configuration, other, "http");
+        reduceMonitoringAddress(result, configuration, other, "https");
+        return result;
     }
 
     /**
-     * Compares the address that clients are told. A server reports only that one: the announced address if it has one,
-     * otherwise the one on which it listens.
+     * Keeps the client address only if it differs. A server reports just one: the advertised address if it has one, or
+     * else the one on which it listens.
      */
-    private static void clients(ConfBlock told, ConfBlock configuration, ConfBlock other) {
-        Object announced = configuration.get(ANNOUNCED);
-        if (announced == null && !other.containsKey(ANNOUNCED)) {
+    private static void reduceClientAddress(ConfBlock result, ConfBlock configuration, ConfBlock other) {
+        Object advertised = configuration.get(CLIENT_ADVERTISE);
+        if (advertised == null && !other.containsKey(CLIENT_ADVERTISE)) {
             return;
         }
-        told.remove("listen");
-        Object theirs = other.getOrDefault(ANNOUNCED, other.getOrDefault("listen", ""));
-        if (announced != null && !(announced instanceof Unset) && !(theirs instanceof Unset)) {
-            if (!announced.equals(theirs)) {
-                told.put(ANNOUNCED, announced, configuration.place(ANNOUNCED));
-            }
+        result.remove("listen");
+        Object theirs = other.getOrDefault(CLIENT_ADVERTISE, other.getOrDefault("listen", ""));
+        boolean areBothKnown = !(advertised instanceof Unset) && !(theirs instanceof Unset);
+        if (advertised != null && areBothKnown && !advertised.equals(theirs)) {
+            result.put(CLIENT_ADVERTISE, advertised, configuration.place(CLIENT_ADVERTISE));
         }
     }
 
     /**
-     * Compares the whole addresses of monitoring. A server always reports the host; a configuration may leave it out, and
-     * then it is the one on which the server listens to clients.
+     * Keeps the monitoring address only if it differs. A server always reports the host, whereas a configuration may
+     * omit it, and then means the host of the client listener.
      */
-    private static void monitoring(ConfBlock told, ConfBlock configuration, ConfBlock other, String scheme) {
+    private static void reduceMonitoringAddress(
+            ConfBlock result, ConfBlock configuration, ConfBlock other, String scheme) {
         String port = scheme + "_port";
-        String own = monitor(configuration, scheme);
-        String theirs = monitor(other, scheme);
+        String own = monitoringAddress(configuration, scheme);
+        String theirs = monitoringAddress(other, scheme);
         if (own == null || theirs == null) {
             return;
         }
-        ConfBlock.Place place = configuration.place(configuration.containsKey(scheme) ? scheme : port);
-        told.remove(scheme);
-        told.remove(port);
+        ConfBlock.Place location = configuration.place(configuration.containsKey(scheme) ? scheme : port);
+        result.remove(scheme);
+        result.remove(port);
         if (own.equals(theirs) || own.contains("$") || theirs.contains("$")) {
             return;
         }
         int colon = own.lastIndexOf(':') + 1;
         if (theirs.startsWith(own.substring(0, colon))) {
-            told.put(port, Long.valueOf(own.substring(colon)), place);
+            result.put(port, Long.valueOf(own.substring(colon)), location);
         } else {
-            told.put(scheme, own, place);
+            result.put(scheme, own, location);
         }
     }
 
-    private static @Nullable String monitor(ConfBlock configuration, String scheme) {
+    private static @Nullable String monitoringAddress(ConfBlock configuration, String scheme) {
         Object port = configuration.get(scheme + "_port");
         String listen = String.valueOf(configuration.get("listen"));
         return port == null
@@ -85,36 +85,40 @@ public final class ToldSettings {
                 : listen.substring(0, listen.lastIndexOf(':') + 1) + port;
     }
 
-    private static ConfBlock part(ConfBlock one, ConfBlock other, String kind) {
-        Map<String, String> names = TOLD.getOrDefault(kind, Map.of());
-        var part = new ConfBlock();
-        one.forEach((name, value) -> {
-            if (TOLD.containsKey(name) && value instanceof ConfBlock block) {
-                part.put(name, part(block, other.block(name), name), one.place(name));
-            } else if (names.containsKey(name) && comparable(name, value, one, other)) {
-                part.put(name, plain(name, value), one.place(name));
+    private static ConfBlock reduceBlock(ConfBlock configuration, ConfBlock other, String blockName) {
+        Map<String, String> names = REPORTED_BY_BLOCK.getOrDefault(blockName, Map.of());
+        var reduced = new ConfBlock();
+        configuration.forEach((name, value) -> {
+            if (REPORTED_BY_BLOCK.containsKey(name) && value instanceof ConfBlock block) {
+                reduced.put(name, reduceBlock(block, other.block(name), name), configuration.place(name));
+            } else if (names.containsKey(name) && isComparable(name, value, configuration, other)) {
+                reduced.put(name, reduceValue(name, value), configuration.place(name));
             }
         });
-        return part;
+        return reduced;
     }
 
     /**
-     * Returns whether the server reports this value as written. It changes relative paths, chooses limits that are not set, and
-     * may not have told its accounts. Only a release that reports `sync_interval`, from 2.10 on, reports the unique tag.
+     * Returns whether a server reports this value as written. It rewrites relative paths, fills in unset limits, and
+     * may not have been asked for its accounts. Only versions that report {@code sync_interval} (2.10 and later) report
+     * the unique tag.
      */
-    private static boolean comparable(String name, Object value, ConfBlock one, ConfBlock other) {
+    private static boolean isComparable(String name, Object value, ConfBlock configuration, ConfBlock other) {
         return switch (name) {
             case "store_dir" ->
                 value.toString().startsWith("/")
                         && other.getOrDefault(name, "/").toString().startsWith("/");
             case "max_memory_store", "max_file_store", "accounts" -> other.containsKey(name);
-            case "unique_tag" -> one.containsKey("sync_interval") || other.containsKey("sync_interval");
+            case "unique_tag" -> configuration.containsKey("sync_interval") || other.containsKey("sync_interval");
             default -> true;
         };
     }
 
-    /** A value without the logins in its addresses; of accounts, their names, but for those that every server has. */
-    private static Object plain(String name, Object value) {
+    /**
+     * Removes what a report lacks: credentials in URLs, and everything of an account but its name. Built-in accounts
+     * are dropped.
+     */
+    private static Object reduceValue(String name, Object value) {
         if (value instanceof ConfBlock accounts) {
             var names = new ConfBlock();
             accounts.keySet().stream()
@@ -123,12 +127,15 @@ public final class ToldSettings {
             return names;
         }
         if (value instanceof List<?> list) {
-            return list.stream()
-                    .map(item -> item instanceof ConfBlock block
-                            ? part(block, new ConfBlock(), name)
-                            : item instanceof String text ? text.replaceFirst("//[^/@]*@", "//") : item)
-                    .toList();
+            return list.stream().map(item -> reduceListItem(name, item)).toList();
         }
         return value;
+    }
+
+    private static Object reduceListItem(String listName, Object item) {
+        if (item instanceof ConfBlock block) {
+            return reduceBlock(block, new ConfBlock(), listName);
+        }
+        return item instanceof String url ? url.replaceFirst("//[^/@]*@", "//") : item;
     }
 }

@@ -1,15 +1,11 @@
 package io.stretchc.importer;
 
-import static io.stretchc.importer.CommonSettings.child;
-import static io.stretchc.importer.CommonSettings.settings;
-import static io.stretchc.importer.ServerImport.put;
-import static io.stretchc.importer.ServerImport.putSome;
-
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Place;
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Tls;
 import io.stretchc.release.KnownSettings;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,390 +16,453 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the topology from which the configurations of running servers could have been compiled. What the servers share stands
- * once; what the configurations do not say is guessed, and a comment says so.
+ * Writes a topology that compiles to the configurations of running servers. Settings that servers share are declared
+ * once. What the configurations do not state, such as sites and hosts, is guessed, and the header comment says so.
+ * Cluster-wide settings are taken from the first server.
  */
 public final class TopologyImport {
-    /** The file with the accounts that a topology compiles to. */
-    private static final String ACCOUNTS = "accounts.conf";
+    private static final ServerVersion DEFAULT_VERSION = new ServerVersion(2, 12, 15);
+    private static final String ACCOUNTS_FILE = "accounts.conf";
+    private static final String DEFAULT_OPERATOR_FILE = "operator.conf";
+    private static final String HEADER_COMMENT = "# head";
+    private static final int MAX_LISTED_NAMES = 5;
 
-    private static final String OPERATOR = "operator.conf";
-
-    /** Settings of an operator and its resolver that the topology has in one place. */
-    private static final List<String> OPERATED =
+    /** The top-level settings that the topology groups under {@code operator}. */
+    private static final List<String> OPERATOR_SETTINGS =
             List.of("operator", "trusted_keys", "system_account", "resolver", "resolver_preload", "resolver_tls");
 
-    /** A setting of TLS that the topology has only as yes or no; nats-server also takes a delay. */
-    private static final String FIRST = "handshake_first";
+    /** A flag in the topology, whereas nats-server also accepts a delay. */
+    private static final String HANDSHAKE_FIRST = "handshake_first";
 
-    private static final List<String> TLS =
-            List.of("cert_file", "key_file", "ca_file", "verify", "verify_and_map", "timeout", FIRST);
-    private static final List<String> PLACES = List.of("dc", "region");
+    private static final List<String> TLS_KEYS =
+            List.of("cert_file", "key_file", "ca_file", "verify", "verify_and_map", "timeout", HANDSHAKE_FIRST);
 
-    private static final Set<String> HUB = Set.of("urls", "account", "credentials");
+    /** The keys of the topology from which the compiler writes tags such as {@code dc:paris}. */
+    private static final List<String> LOCATION_KEYS = List.of("dc", "region");
 
-    private static final ServerVersion USUAL = ServerVersion.parse("2.12.15").orElseThrow();
+    private static final Set<String> HUB_SETTINGS = Set.of("urls", "account", "credentials");
 
     private final ServerVersion version;
-    private final boolean released;
+    private final boolean isVersionKnown;
     private final List<ServerConf> servers;
-    private final ServerConf first;
-    private final SiteGuess guess;
-    private final SecretNames secrets;
+    private final ServerConf firstServer;
+    private final SiteGuess siteGuess;
+    private final SecretRegistry secrets;
 
-    /** Whether the name of a server comes from its environment, as with the pods of Kubernetes. */
-    private final boolean pods;
+    /** True for the pods of Kubernetes. */
+    private final boolean isNameFromEnvironment;
 
-    private final List<String> guesses = new ArrayList<>();
+    /** The lines of the header comment that ask the user to review something. */
+    private final List<String> notes = new ArrayList<>();
 
     private TopologyImport(List<ServerConf> servers, @Nullable ServerVersion version) {
-        this.version = version == null ? USUAL : version;
-        this.released = version != null;
+        this.version = version == null ? DEFAULT_VERSION : version;
+        this.isVersionKnown = version != null;
         this.servers = servers;
-        this.first = servers.get(0);
-        this.guess = SiteGuess.of(servers);
-        Place name = first.meaning().place("server_name");
-        this.pods = name != null && name.outside();
-        this.secrets = new SecretNames(!first.reported() && !pods, new TreeMap<>());
+        this.firstServer = servers.get(0);
+        this.siteGuess = SiteGuess.of(servers);
+        Place nameLocation = firstServer.meaning().place("server_name");
+        this.isNameFromEnvironment = nameLocation != null && nameLocation.outside();
+        this.secrets = new SecretRegistry(
+                firstServer.reported() || isNameFromEnvironment
+                        ? SecretRegistry.Storage.ENVIRONMENT
+                        : SecretRegistry.Storage.FILES);
     }
 
     /**
-     * A topology made from configurations.
+     * The result of an import.
      *
      * @param text the topology as YAML
-     * @param secrets the secrets that it refers to, by their names
-     * @param untold keys of the topology that a person completes, each with what servers do not report about it
+     * @param secrets the secrets that it refers to, by name
+     * @param untold the keys that the user must complete, each with what servers do not report about it
      */
     public record Imported(String text, SortedMap<String, Secret> secrets, SortedMap<String, String> untold) {}
 
     /**
-     * Makes the topology of one cluster.
+     * Imports one cluster.
      *
      * @param servers its servers, at least one
-     * @param version the release that they run; null if it is not known, for the newest of 2.12
-     * @param streams the streams that they have, if these are known
+     * @param version the version that they run; null if it is unknown, in which case 2.12.15 is assumed
+     * @param streams its streams; empty if they are unknown
      */
     public static Imported of(List<ServerConf> servers, @Nullable ServerVersion version, List<StreamConf> streams) {
-        var made = new TopologyImport(servers, version);
-        Map<String, Object> topology = made.topology();
-        if (!streams.isEmpty()) {
-            var importer = new StreamImport(made.guess);
-            List<Object> all = importer.streams(streams);
-            put(topology, "placements", importer.placements().isEmpty() ? null : importer.placements());
-            topology.put("streams", all);
+        var importer = new TopologyImport(servers, version);
+        String text = YamlText.of(importer.buildTopology(streams));
+        return new Imported(text, importer.secrets.secretsByName(), importer.findUnreportedKeys());
+    }
+
+    /** Returns the distinct cluster names of the servers. */
+    public static List<String> clusters(List<ServerConf> servers) {
+        return servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.cluster()))
+                .distinct()
+                .toList();
+    }
+
+    private YamlMap buildTopology(List<StreamConf> streams) {
+        // The header comes first, but its text depends on everything else.
+        var topology = new YamlMap().add(HEADER_COMMENT, "").add("format", 1).add("cluster", importClusterSettings());
+        addServers(topology);
+        topology.add("tls", importTls());
+        addGateway(topology);
+        addAccess(topology);
+        var streamImporter = new StreamImporter(siteGuess);
+        List<YamlMap> importedStreams = streamImporter.importStreams(streams);
+        topology.add("placements", streamImporter.placements()).add("streams", importedStreams);
+        topology.put(HEADER_COMMENT, formatHeader());
+        return topology;
+    }
+
+    private YamlMap importClusterSettings() {
+        ConfBlock jetStream = firstServer.meaning().block("jetstream");
+        var cluster = new YamlMap()
+                .add("name", Objects.requireNonNullElse(firstServer.cluster(), "NATS"))
+                .add("domain", jetStream.text("domain"))
+                .add("server_version", version.toString());
+        String uniquePrefix = jetStream.text("unique_tag");
+        if (uniquePrefix == null) {
+            return cluster.add("unique_value", "none");
         }
-        return new Imported(YamlText.of(topology), made.secrets.all(), made.untold());
+        if (!uniquePrefix.equals("unique:")) {
+            cluster.put("unique_tag", uniquePrefix);
+        }
+        if (!servers.stream().allMatch(server -> hasTag(server, uniquePrefix + server.name()))) {
+            cluster.put("unique_value", "tags");
+        }
+        return cluster;
     }
 
-    private Map<String, Object> topology() {
-        ConfBlock conf = first.meaning();
-        String unique = conf.block("jetstream").text("unique_tag");
-        String prefix = Objects.requireNonNullElse(unique, "");
-        // every server has the unique tag that the compiler makes from its name
-        boolean generated = unique != null
-                && servers.stream()
-                        .allMatch(s -> s.meaning().list("server_tags").stream()
-                                .anyMatch(t -> t.toString().equalsIgnoreCase(prefix + s.name())));
-        Map<String, Object> cluster = settings(
-                "name", Objects.requireNonNullElse(first.cluster(), "NATS"),
-                "domain", conf.block("jetstream").text("domain"),
-                "server_version", version.toString(),
-                "unique_tag", "unique:".equals(unique) ? null : unique,
-                "unique_value", generated ? null : unique == null ? "none" : "tags");
-        var sites = new ArrayList<Object>();
-        Map<String, Object> defaults = sites(sites, prefix);
-        Map<String, Object> out = settings(
-                "# head", "", "format", 1, "cluster", cluster, "defaults", defaults, "sites", sites, "tls", tls());
-        gateway(out, conf.block("gateway"));
-        access(out, conf);
-        out.put("# head", head());
-        return out;
+    private static boolean hasTag(ServerConf server, String tag) {
+        return server.meaning().list("server_tags").stream()
+                .anyMatch(t -> t.toString().equalsIgnoreCase(tag));
     }
 
-    private String head() {
+    private String formatHeader() {
         String count = servers.size() == 1 ? "one server" : servers.size() + " servers";
-        String source = first.reported() ? "the reports of " : "the configurations of ";
+        String source = firstServer.reported() ? "the reports of " : "the configurations of ";
         var lines = new ArrayList<>(List.of(
                 "Made by `stretchc import` from " + source + count + ". Review it, then:",
                 "`stretchc validate` checks it, and `stretchc diff` compares it with what runs."));
-        if (first.reported()) {
-            lines.add("Servers do not report all settings. Complete " + String.join(", ", untold().keySet()) + ".");
-        } else if (!released) {
+        if (firstServer.reported()) {
+            lines.add("Servers do not report all settings. Complete "
+                    + String.join(", ", findUnreportedKeys().keySet()) + ".");
+        } else if (!isVersionKnown) {
             lines.add("The configurations do not say which release runs: check `server_version`.");
         }
-        lines.addAll(guesses);
+        lines.addAll(notes);
         return String.join("\n", lines);
     }
 
-    /** What servers (2.9 to 2.15) do not report; empty if the topology is made from configuration files. */
-    private SortedMap<String, String> untold() {
-        var untold = new TreeMap<String, String>();
-        if (!first.reported()) {
-            return untold;
+    /** Returns what servers (2.9 to 2.15) do not report, by topology key. Empty for an import from files. */
+    private SortedMap<String, String> findUnreportedKeys() {
+        var unreported = new TreeMap<String, String>();
+        if (!firstServer.reported()) {
+            return unreported;
         }
-        ConfBlock conf = first.meaning();
+        ConfBlock conf = firstServer.meaning();
         if (conf.containsKey("operator")) {
-            untold.put("operator", "the file with the operator, the system account and the resolver");
+            unreported.put("operator", "the file with the operator, the system account and the resolver");
         } else {
-            untold.put("accounts", "users with their permissions; limits, imports, exports and mappings");
+            unreported.put("accounts", "users with their permissions; limits, imports, exports and mappings");
         }
         Map.of("cluster", "routes", "gateway", "gateways", "leafnodes", "leaf nodes")
-                .forEach((block, who) -> {
+                .forEach((block, connections) -> {
                     if (conf.containsKey(block)) {
-                        untold.put("defaults.extra." + block, "the login of " + who + ", if they have one");
+                        unreported.put("defaults.extra." + block, "the login of " + connections + ", if they have one");
                     }
                 });
-        if (conf.toString().contains("tls={")) {
-            untold.put("tls", "the certificate files");
-        }
-        untold.put("defaults.extra", "logging, and other settings that the configurations contain");
-        return untold;
+        conf.visit((parent, name, value) -> {
+            if (name.equals("tls") && value instanceof ConfBlock) {
+                unreported.put("tls", "the certificate files");
+            }
+        });
+        unreported.put("defaults.extra", "logging, and other settings that the configurations contain");
+        return unreported;
     }
 
-    /** Adds the sites, and returns the settings that all servers share. */
-    private Map<String, Object> sites(List<Object> sites, String prefix) {
-        var hosts = new HostGuess(servers);
-        boolean alone = servers.size() == 1 && !first.meaning().containsKey("gateway");
-        boolean clustered = !alone || !first.meaning().containsKey("jetstream");
-        if (alone && !first.routes().isEmpty()) {
-            guesses.add("Servers: the routes lead to " + some(first.routes())
+    /** Adds {@code defaults} and {@code sites}. */
+    private void addServers(YamlMap topology) {
+        ConfBlock conf = firstServer.meaning();
+        var hosts = new HostGuesser(servers);
+        boolean hasClusterBlock = !isSingleServer() || !conf.containsKey("jetstream");
+        boolean hasHubs = !importHubs().isEmpty();
+        String uniquePrefix = Objects.requireNonNullElse(conf.block("jetstream").text("unique_tag"), "");
+        var serverImporter = new ServerImporter(version, hasClusterBlock, hasHubs, uniquePrefix, hosts, secrets);
+
+        var settingsByServer = new LinkedHashMap<String, YamlMap>();
+        servers.forEach(server -> settingsByServer.put(server.name(), serverImporter.importServer(server)));
+        addSecretIncludes(settingsByServer);
+        topology.add("defaults", CommonSettings.extract(List.copyOf(settingsByServer.values())));
+        var sites = new ArrayList<YamlMap>();
+        siteGuess.sites().forEach((name, members) -> sites.add(importSite(name, members, settingsByServer)));
+        topology.add("sites", sites);
+        addServerNotes(hosts);
+    }
+
+    private boolean isSingleServer() {
+        return servers.size() == 1 && !firstServer.meaning().containsKey("gateway");
+    }
+
+    private void addServerNotes(HostGuesser hosts) {
+        if (isSingleServer() && !firstServer.routes().isEmpty()) {
+            notes.add("Servers: the routes lead to " + abbreviate(firstServer.routes())
                     + ". Import the configurations of all servers together.");
         }
-        var importer = new ServerImport(version, clustered, !hubs().isEmpty(), secrets);
-        var settings = new LinkedHashMap<String, Map<String, Object>>();
-        servers.forEach(s -> settings.put(s.name(), importer.of(s, hosts, prefix)));
-        include(settings);
-        Map<String, Object> defaults = CommonSettings.takeOut(List.copyOf(settings.values()));
-        List<String> published = servers.stream()
-                .filter(s -> hosts.published(s) != null)
+        List<String> withPublishedPort = servers.stream()
+                .filter(server -> hosts.findPublishedPort(server) != null)
                 .map(ServerConf::name)
                 .toList();
-        if (!published.isEmpty()) {
-            guesses.add("Ports: the routes lead to another port than that on which " + some(published)
+        if (!withPublishedPort.isEmpty()) {
+            notes.add("Ports: the routes lead to another port than that on which " + abbreviate(withPublishedPort)
                     + " listen, as with containers. `ports.cluster` is that of the routes.");
         }
-        if (servers.size() > 1
-                && pods
-                && servers.stream().allMatch(s -> s.file().equals(first.file()))) {
-            guesses.add("Servers: those that the routes lead to; `server_name` comes from the environment.");
+        boolean shareOneFile =
+                servers.size() > 1 && servers.stream().allMatch(s -> s.file().equals(firstServer.file()));
+        if (shareOneFile && isNameFromEnvironment) {
+            notes.add("Servers: those that the routes lead to; `server_name` comes from the environment.");
         }
-        guesses.add("Sites: " + guess.reason());
-        if (!hosts.guessed.isEmpty()) {
-            guesses.add("Hosts: those of " + some(hosts.guessed) + " are a guess from the routes.");
+        notes.add("Sites: " + siteGuess.reason());
+        if (!hosts.guessedServers().isEmpty()) {
+            notes.add("Hosts: those of " + abbreviate(hosts.guessedServers()) + " are a guess from the routes.");
         }
-        servers.stream()
-                .filter(s -> !s.named())
-                .findFirst()
-                .ifPresent(s -> guesses.add("Names: a server without `server_name` has the name of its file."));
-        guess.sites().forEach((name, members) -> {
-            var site = new LinkedHashMap<String, Object>();
-            site.put("name", name);
-            List<Map<String, Object>> inside = members.stream()
-                    .map(s -> settings.getOrDefault(s.name(), Map.of()))
+        if (!servers.stream().allMatch(ServerConf::named)) {
+            notes.add("Names: a server without `server_name` has the name of its file.");
+        }
+    }
+
+    private static YamlMap importSite(String name, List<ServerConf> members, Map<String, YamlMap> settingsByServer) {
+        List<YamlMap> memberSettings = members.stream()
+                .map(member -> Objects.requireNonNull(settingsByServer.get(member.name())))
+                .toList();
+        YamlMap defaults = CommonSettings.extract(memberSettings);
+        var site = new YamlMap().add("name", name);
+        moveLocationTags(members.size() == 1 ? memberSettings.get(0) : defaults, site);
+        var siteServers = new ArrayList<YamlMap>();
+        for (int i = 0; i < members.size(); i++) {
+            var server = new YamlMap().add("name", members.get(i).name());
+            moveLocationTags(memberSettings.get(i), server);
+            server.putAll(memberSettings.get(i));
+            siteServers.add(server);
+        }
+        return site.add("defaults", defaults).add("servers", siteServers);
+    }
+
+    /** Removes a single {@code dc:} or {@code region:} tag from the settings, and adds it as a key to the target. */
+    private static void moveLocationTags(YamlMap settings, YamlMap target) {
+        for (String key : LOCATION_KEYS) {
+            List<?> tags = CommonSettings.tagsOf(settings);
+            List<?> matching = tags.stream()
+                    .filter(tag -> tag.toString().matches(key + ":.+"))
                     .toList();
-            Map<String, Object> shared = CommonSettings.takeOut(inside);
-            Map<String, Object> everywhere = inside.size() == 1 ? inside.get(0) : shared;
-            PLACES.forEach(p -> put(site, p, place(everywhere, p)));
-            putSome(site, "defaults", shared);
-            var list = new ArrayList<Object>();
-            for (ServerConf s : members) {
-                var server = new LinkedHashMap<String, Object>();
-                server.put("name", s.name());
-                Map<String, Object> own = settings.getOrDefault(s.name(), Map.of());
-                PLACES.forEach(p -> put(server, p, place(own, p)));
-                server.putAll(own);
-                list.add(server);
+            if (matching.size() == 1) {
+                settings.remove("tags");
+                settings.add(
+                        "tags",
+                        tags.stream().filter(tag -> !matching.contains(tag)).toList());
+                target.put(key, matching.get(0).toString().substring(key.length() + 1));
             }
-            site.put("servers", list);
-            sites.add(site);
-        });
-        return defaults;
-    }
-
-    /** Lets the configurations include the secrets that they refer to, in one file if all of them need the same. */
-    private void include(Map<String, Map<String, Object>> settings) {
-        var needed = new TreeMap<String, Set<String>>();
-        boolean routes = secrets.inFiles() && SecretFiles.routeLogin(servers) != null;
-        settings.forEach((server, own) -> {
-            Set<String> names = secrets.defined(own);
-            if (routes
-                    && own.get("extra") instanceof Map<?, ?> extra
-                    && extra.get("cluster") instanceof Map<?, ?> cluster
-                    && cluster.containsKey("authorization")) {
-                names.add("the addresses of routes"); // they have the login, too
-            }
-            needed.put(server, names);
-        });
-        boolean same = Set.copyOf(needed.values()).size() == 1;
-        settings.forEach((server, own) -> {
-            if (!Objects.requireNonNull(needed.get(server)).isEmpty()) {
-                child(own, "extra").put("include", SecretNames.DIRECTORY + (same ? "servers" : "{server}") + ".conf");
-            }
-        });
-    }
-
-    /** Takes the value of a {@code dc:} or {@code region:} tag out of the tags, as the topology has keys for them. */
-    private static @Nullable Object place(Map<String, Object> settings, String name) {
-        List<?> tags = settings.get("tags") instanceof List<?> all ? all : List.of();
-        List<?> own =
-                tags.stream().filter(t -> t.toString().matches(name + ":.+")).toList();
-        if (own.size() != 1) {
-            return null;
         }
-        settings.remove("tags");
-        putSome(settings, "tags", tags.stream().filter(t -> !own.contains(t)).toList());
-        return own.get(0).toString().substring(name.length() + 1);
     }
 
-    private Map<String, Object> tls() {
-        var out = new LinkedHashMap<String, Object>();
-        for (String name : List.of("client", "cluster", "leafnodes", "gateway", "websocket")) {
-            for (ServerConf s : servers) {
-                ConfBlock around =
-                        name.equals("client") ? s.meaning() : s.meaning().block(name);
-                if (around.get("tls") instanceof ConfBlock tls) {
-                    String key = name.equals("leafnodes") ? "leaf" : name;
-                    put(out, key, certified(tls) ? tls(tls, s, key) : null);
+    /**
+     * The secrets that a server must include.
+     *
+     * @param needsRouteUrls whether the URLs of its routes contain credentials
+     */
+    private record RequiredSecrets(Set<String> variables, boolean needsRouteUrls) {
+        boolean isEmpty() {
+            return variables.isEmpty() && !needsRouteUrls;
+        }
+    }
+
+    /** Makes each server include the secrets that it refers to. If all need the same ones, they share one file. */
+    private void addSecretIncludes(Map<String, YamlMap> settingsByServer) {
+        boolean hasRouteCredentials = secrets.usesFiles() && SecretFiles.findRouteCredentials(servers) != null;
+        Function<YamlMap, RequiredSecrets> requiredBy = settings -> new RequiredSecrets(
+                secrets.findVariablesToInclude(settings), hasRouteCredentials && hasRouteAuthorization(settings));
+        boolean allNeedTheSame =
+                settingsByServer.values().stream().map(requiredBy).distinct().count() == 1;
+        String file = SecretRegistry.DIRECTORY + (allNeedTheSame ? "servers" : "{server}") + ".conf";
+        for (YamlMap settings : settingsByServer.values()) {
+            if (!requiredBy.apply(settings).isEmpty()) {
+                settings.child("extra").put("include", file);
+            }
+        }
+    }
+
+    private static boolean hasRouteAuthorization(YamlMap settings) {
+        return settings.get("extra") instanceof YamlMap extra
+                && extra.get("cluster") instanceof YamlMap cluster
+                && cluster.containsKey("authorization");
+    }
+
+    /** Imports the TLS settings for each kind of connection from the first server that has any. */
+    private YamlMap importTls() {
+        var tlsByKind = new YamlMap();
+        for (String kind : Tls.KINDS) {
+            for (ServerConf server : servers) {
+                ConfBlock listener = switch (kind) {
+                    case "client" -> server.meaning();
+                    case "leaf" -> server.meaning().block("leafnodes");
+                    default -> server.meaning().block(kind);
+                };
+                if (listener.get("tls") instanceof ConfBlock tls) {
+                    tlsByKind.putIfNotNull(kind, importTlsBlock(tls, server, kind));
                     break;
                 }
             }
         }
-        return out;
+        return tlsByKind;
     }
 
-    private static boolean certified(ConfBlock tls) {
-        return tls.containsKey("cert_file") && tls.containsKey("key_file");
-    }
-
-    private Map<String, Object> tls(ConfBlock tls, ServerConf server, String owner) {
-        var settings = new LinkedHashMap<String, Object>();
-        List<String> keys = TLS.stream()
-                .filter(key -> !key.equals(FIRST) || tls.get(key) instanceof Boolean)
+    /** Returns null for a block without a certificate and key, which the topology requires. */
+    private @Nullable YamlMap importTlsBlock(ConfBlock tls, ServerConf server, String secretOwner) {
+        if (!tls.containsKey("cert_file") || !tls.containsKey("key_file")) {
+            return null;
+        }
+        var settings = new YamlMap();
+        List<String> keys = TLS_KEYS.stream()
+                .filter(key -> !key.equals(HANDSHAKE_FIRST) || tls.get(key) instanceof Boolean)
                 .toList();
         for (String key : keys) {
             Object value = tls.get(key);
-            put(settings, key, value instanceof String text ? ServerImport.templated(text, server) : value);
+            settings.putIfNotNull(key, value instanceof String text ? server.insertPlaceholder(text) : value);
         }
-        var free = new FreeSettings(secrets, text -> String.valueOf(ServerImport.templated(text, server)));
-        tls.keySet().stream()
-                .filter(key -> !keys.contains(key) && KnownSettings.has("tls", key, version))
-                .forEach(key -> put(child(settings, "extra"), key, free.setting(tls, key, owner)));
+        var extraSettings = ExtraSettings.forServer(secrets, server);
+        for (String name : tls.keySet()) {
+            if (!keys.contains(name) && KnownSettings.has("tls", name, version)) {
+                settings.child("extra").putIfNotNull(name, extraSettings.convert(tls, name, secretOwner));
+            }
+        }
         return settings;
     }
 
-    private void gateway(Map<String, Object> out, ConfBlock conf) {
+    private void addGateway(YamlMap topology) {
+        ConfBlock conf = firstServer.meaning().block("gateway");
         if (conf.isEmpty()) {
             return;
         }
-        Map<String, Object> gateway = child(out, "gateway");
-        put(gateway, "reject_unknown_cluster", conf.get("reject_unknown_cluster"));
-        var clusters = new ArrayList<Object>();
-        for (Object other : conf.list("gateways")) {
-            if (other instanceof ConfBlock block && block.get("urls") instanceof List<?> urls) {
-                ConfBlock tls = block.block("tls");
-                clusters.add(settings(
-                        "name", String.valueOf(block.get("name")),
-                        "hosts", ServerConf.addresses(urls),
-                        "tls", certified(tls) ? tls(tls, first, "gateway") : null));
+        YamlMap gateway = topology.child("gateway");
+        gateway.putIfNotNull("reject_unknown_cluster", conf.get("reject_unknown_cluster"));
+        if (conf.get("gateways") instanceof List<?> remotes) {
+            var clusters = new ArrayList<YamlMap>();
+            for (Object item : remotes) {
+                if (item instanceof ConfBlock remote && remote.get("urls") instanceof List<?> urls) {
+                    clusters.add(new YamlMap()
+                            .add("name", String.valueOf(remote.get("name")))
+                            .add("hosts", ServerConf.addressesOf(urls))
+                            .add("tls", importTlsBlock(remote.block("tls"), firstServer, "gateway")));
+                }
             }
+            gateway.put("clusters", clusters);
         }
-        put(gateway, "clusters", conf.get("gateways") instanceof List<?> ? clusters : null);
     }
 
-    private void access(Map<String, Object> out, ConfBlock conf) {
-        Map<String, Object> own = operatorSettings(conf);
-        String operator = operator(conf);
-        if (!own.isEmpty() || operator != null) {
-            out.put("operator", own.isEmpty() ? settings("include", operator) : settings("extra", own));
-            if (own.isEmpty()) {
-                guesses.add("Operator: " + operator
-                        + " must contain `operator`, `system_account` and the resolver. Put it beside accounts.conf.");
-            }
+    /** Adds either the operator, or the accounts and what refers to them. */
+    private void addAccess(YamlMap topology) {
+        ConfBlock conf = firstServer.meaning();
+        YamlMap inlineOperator = importInlineOperator(conf);
+        if (!inlineOperator.isEmpty()) {
+            topology.child("operator").put("extra", inlineOperator);
             return;
         }
-        var places = new LinkedHashMap<String, ConfBlock>();
-        guess.sites().forEach((site, members) -> places.put(site, members.get(0).meaning()));
-        var free = new FreeSettings(secrets, text -> text);
-        ConfBlock leafs = conf.block("leafnodes");
-        Object account = onlyAccount(leafs) ? leafs.block("authorization").get("account") : null;
-        out.putAll(settings(
-                "accounts",
-                        new AccessImport(secrets, free, Objects.requireNonNullElse(first.cluster(), "nats"), places)
-                                .accounts(conf),
-                "no_auth_user", conf.text("no_auth_user"),
-                "hubs", hubs(),
-                "leaf_listener", settings("account", account)));
+        String operatorFile = findOperatorFile(conf);
+        if (operatorFile != null) {
+            topology.child("operator").put("include", operatorFile);
+            notes.add("Operator: " + operatorFile
+                    + " must contain `operator`, `system_account` and the resolver. Put it beside accounts.conf.");
+            return;
+        }
+        var confBySite = new LinkedHashMap<String, ConfBlock>();
+        siteGuess
+                .sites()
+                .forEach((site, members) -> confBySite.put(site, members.get(0).meaning()));
+        var accountImporter =
+                new AccountImporter(secrets, Objects.requireNonNullElse(firstServer.cluster(), "nats"), confBySite);
+        topology.add("accounts", accountImporter.importAccounts(conf))
+                .add("no_auth_user", conf.text("no_auth_user"))
+                .add("hubs", importHubs());
+        if (firstServer.hasAnonymousLeafAccount()) {
+            Object account = conf.block("leafnodes").block("authorization").get("account");
+            topology.add("leaf_listener", new YamlMap().add("account", account));
+        }
     }
 
-    /** The operator with its resolver, if the configurations of the servers themselves have it. */
-    private Map<String, Object> operatorSettings(ConfBlock conf) {
-        var settings = new LinkedHashMap<String, Object>();
-        Place place = conf.place(conf.containsKey("operator") ? "operator" : "resolver");
-        if (place != null && (place.file().equals(first.file()) || place.file().endsWith("/" + ACCOUNTS))) {
-            var free = new FreeSettings(secrets, text -> text);
-            OPERATED.forEach(name -> put(settings, name, free.setting(conf, name, "operator")));
+    /** Returns the operator's settings if they are in the server's own file or in accounts.conf; otherwise none. */
+    private YamlMap importInlineOperator(ConfBlock conf) {
+        var settings = new YamlMap();
+        Place location = findOperatorLocation(conf);
+        if (location != null
+                && (location.file().equals(firstServer.file())
+                        || location.file().endsWith("/" + ACCOUNTS_FILE))) {
+            var extraSettings = ExtraSettings.shared(secrets);
+            OPERATOR_SETTINGS.forEach(
+                    name -> settings.putIfNotNull(name, extraSettings.convert(conf, name, "operator")));
         }
         return settings;
     }
 
-    /** The file that gives all servers their operator; null if the accounts are in the configurations, or not known. */
-    private @Nullable String operator(ConfBlock conf) {
-        Place place = conf.place(conf.containsKey("operator") ? "operator" : "resolver");
-        if (place != null) {
-            return place.file().substring(place.file().lastIndexOf('/') + 1);
+    /** Returns the included file that configures the operator, or null if there seems to be no operator. */
+    private static @Nullable String findOperatorFile(ConfBlock conf) {
+        Place location = findOperatorLocation(conf);
+        if (location != null) {
+            return location.file().substring(location.file().lastIndexOf('/') + 1);
         }
-        boolean open = !conf.containsKey("accounts") && !conf.containsKey("authorization");
-        String unread = conf.text("include");
-        boolean other = unread != null && !unread.contains(", ") && !unread.endsWith(ACCOUNTS);
-        return conf.containsKey("operator") ? OPERATOR : open && other ? unread : null;
+        if (conf.containsKey("operator")) {
+            return DEFAULT_OPERATOR_FILE; // reported by the server, so there is no location
+        }
+        // Without any accounts, a single include that could not be read most likely holds the operator.
+        boolean hasAccounts = conf.containsKey("accounts") || conf.containsKey("authorization");
+        String missingIncludes = conf.text("include");
+        boolean isSingleOtherFile = missingIncludes != null
+                && !missingIncludes.contains(ServerConf.INCLUDE_SEPARATOR)
+                && !missingIncludes.endsWith(ACCOUNTS_FILE);
+        return !hasAccounts && isSingleOtherFile ? missingIncludes : null;
     }
 
-    /** Returns whether leaf nodes join an account without a login, for which the topology has a key. */
-    static boolean onlyAccount(ConfBlock leafs) {
-        return leafs.block("authorization").keySet().equals(Set.of("account"));
+    private static @Nullable Place findOperatorLocation(ConfBlock conf) {
+        return conf.place(conf.containsKey("operator") ? "operator" : "resolver");
     }
 
-    /** The clusters of others; empty if the servers connect to different ones, or in a way that only {@code extra} can say. */
-    private List<Object> hubs() {
-        ConfBlock conf = first.meaning();
-        Object remotes = conf.block("leafnodes").get("remotes");
-        var hubs = new ArrayList<Object>();
-        if (conf.containsKey("operator") // its accounts are not in the topology, which a hub must name
-                || conf.containsKey("resolver")
-                || !(remotes instanceof List<?> all)
-                || !servers.stream()
-                        .allMatch(s -> all.equals(s.meaning().block("leafnodes").get("remotes")))) {
-            return hubs;
+    /** Imports the leaf node remotes as hubs. Returns none if the servers differ, or if a remote is too complex. */
+    private List<YamlMap> importHubs() {
+        ConfBlock conf = firstServer.meaning();
+        // A hub must name an account of the topology, which has none in operator mode.
+        if (conf.containsKey("operator") || conf.containsKey("resolver")) {
+            return List.of();
         }
-        for (Object remote : all) {
-            boolean plain = remote instanceof ConfBlock r
-                    && HUB.containsAll(r.keySet())
-                    && r.containsKey("account")
-                    && r.get("urls") instanceof List<?> urls
-                    && urls.stream().allMatch(u -> u.toString().matches("[a-z-]+://[^/@]+/?"));
-            if (!plain) {
+        List<?> remotes = conf.block("leafnodes").list("remotes");
+        if (!servers.stream()
+                .allMatch(s -> remotes.equals(s.meaning().block("leafnodes").get("remotes")))) {
+            return List.of();
+        }
+        var hubs = new ArrayList<YamlMap>();
+        for (Object item : remotes) {
+            if (!(item instanceof ConfBlock remote) || !isExpressibleAsHub(remote)) {
                 return List.of();
             }
-            ConfBlock hub = (ConfBlock) remote;
-            hubs.add(settings(
-                    "account", hub.text("account"), "urls", hub.get("urls"), "creds_file", hub.text("credentials")));
+            hubs.add(new YamlMap()
+                    .add("account", remote.text("account"))
+                    .add("urls", remote.get("urls"))
+                    .add("creds_file", remote.text("credentials")));
         }
         return hubs;
     }
 
-    private static String some(Collection<String> names) {
-        return Messages.some(names, 5, 5);
+    /** A hub has an account, URLs without credentials or a path, and at most a credentials file besides. */
+    private static boolean isExpressibleAsHub(ConfBlock remote) {
+        return HUB_SETTINGS.containsAll(remote.keySet())
+                && remote.containsKey("account")
+                && remote.get("urls") instanceof List<?> urls
+                && urls.stream().allMatch(url -> url.toString().matches("[a-z-]+://[^/@]+/?"));
     }
 
-    /** The names of the clusters that these servers are in. */
-    public static List<String> clusters(List<ServerConf> servers) {
-        return servers.stream()
-                .flatMap(s -> Stream.ofNullable(s.cluster()))
-                .distinct()
-                .toList();
+    private static String abbreviate(Collection<String> names) {
+        return Messages.some(names, MAX_LISTED_NAMES, MAX_LISTED_NAMES);
     }
 }

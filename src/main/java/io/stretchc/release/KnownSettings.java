@@ -26,8 +26,8 @@ public final class KnownSettings {
      * A listed setting.
      *
      * @param canonicalName the name that stands for all its synonyms
-     * @param introducedIn the version that introduced it, then the first patch to have it in each later minor version that
-     *     started without it; empty if 2.9.0 has it
+     * @param introducedIn the first version to have it, then the first patch to have it in each later minor version
+     *     that started without it; empty if 2.9.0 has it
      */
     private record KnownSetting(String canonicalName, List<ServerVersion> introducedIn) {}
 

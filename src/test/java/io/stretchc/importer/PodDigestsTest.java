@@ -35,9 +35,9 @@ class PodDigestsTest {
               - { name: SHOP, users: [{ user: shop, password: { env: SHOP_PASSWORD } }] }
             """;
 
-    /** What nats-server 2.12.15 reported with the files that Helm 3.16 made by the chart 2.14.2 from the compiled values. */
+    /** nats-server 2.12.15 reported these digests after Helm 3.16 rendered chart 2.14.2 with the compiled values. */
     @Test
-    void theyAreThoseOfRealPods() {
+    void podDigestsEqualThoseOfRealPods() {
         var passwords = Map.of("SYS_PASSWORD", "s1", "SHOP_PASSWORD", "a1");
 
         assertThat(PodDigests.of(
@@ -54,7 +54,7 @@ class PodDigestsTest {
     }
 
     @Test
-    void serversThatTheChartCannotNameHaveNone() {
+    void serversThatTheChartCannotNameHaveNoDigest() {
         assertThat(PodDigests.of(
                         Topologies.resolve(Topologies.STRETCH).backbone(),
                         new ConfigCompiler(Topologies.templates()),

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KnownSettingsTest {
-    /** A setting can come to an older minor version before the next one has it: {@code write_timeout} came to 2.11.11. */
+    /** A setting can be backported, so a later minor version may start without it, like {@code write_timeout}. */
     @ParameterizedTest
     @CsvSource({
         "top, debug, 2.9.10, true",

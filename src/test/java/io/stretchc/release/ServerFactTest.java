@@ -18,10 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ServerFactTest {
     private static final Pattern VERSION = Pattern.compile("2\\.\\d+\\.\\d+");
 
-    /**
-     * All versions at which a fact changes: the last version on which it is false and the first on which it is true, or
-     * the other way round where it ends.
-     */
+    /** For each change of a fact, the last version before it and the first version after it. */
     private static final String CHANGES = """
         SUPPORTED                    2.8.99  | 2.9.0
         EMPTY_VOTES_NEED_ALL_MEMBERS 2.11.99 | 2.12.0
@@ -88,7 +85,7 @@ class ServerFactTest {
         assertThat(table.toString()).isEqualTo(CHANGES.replaceAll(" +", " "));
     }
 
-    /** A version that nobody knows yet must behave like the release that it is treated as. */
+    /** A future version must behave like the known version that it is treated as. */
     @ParameterizedTest
     @EnumSource
     void futureVersionHasTheFactsOfTheNewestKnownBeforeIt(ServerFact fact) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UpgradesTest {
-    /** As measured with a mirror over deleted messages: the older server ended, or went on. */
+    /** Measured with a mirror across deleted messages: the older server either crashed or kept running. */
     @ParameterizedTest
     @CsvSource({
         "2.12.15, 2.15.1, false",

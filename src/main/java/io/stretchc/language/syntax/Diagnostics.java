@@ -25,7 +25,7 @@ public final class Diagnostics {
     /**
      * Creates a collector that avoids follow-up errors.
      *
-     * @param isAlreadyReported whether the value at a path was already reported, so that further diagnostics there are dropped
+     * @param isAlreadyReported whether further diagnostics at a path are dropped
      */
     public Diagnostics(SourceDocument document, Predicate<Path> isAlreadyReported) {
         this.document = document;

@@ -126,7 +126,7 @@ final class YamlProblem {
                 : "The YAML cannot be read: " + Messages.plain(problem) + ".";
     }
 
-    /** Text copied from a web page often has spaces such as U+00A0. They look normal, but YAML reads them as letters. */
+    /** Text copied from a web page often has spaces such as U+00A0, which look normal but are letters to YAML. */
     private static Optional<Diagnostic> findUnusualSpace(String file, String text, int errorLine) {
         int firstLine = Math.max(1, errorLine - LOOKBACK_LINES);
         List<String> lines = text.lines()

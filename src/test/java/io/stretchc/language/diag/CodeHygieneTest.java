@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Codes appear in three places: the enum, the code that reports them, and the pages. The three lists are equal. */
+/** Checks that the enum, the code that reports diagnostics, and the pages all have the same set of codes. */
 class CodeHygieneTest {
     private static final Path PAGES = Path.of("src/docs/codes");
     private static final Path SOURCES = Path.of("src/main/java");
@@ -102,7 +102,7 @@ class CodeHygieneTest {
         return Files.readAllLines(PAGES.resolve(code + ".md"));
     }
 
-    /** The indented lines between the two headings. */
+    /** Returns the example of a page: the indented lines between its two headings. */
     private static String example(Code code) throws IOException {
         List<String> page = page(code);
         return String.join("\n", page.subList(page.indexOf("Example") + 1, page.indexOf("What to do")))

@@ -12,7 +12,6 @@ import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.compiler.conf.ConfMeaning;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -37,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TopologyImportTest {
+class TopologyImporterTest {
     private static final ServerVersion VERSION = ServerVersion.parse("2.12.15").orElseThrow();
 
     private static Stream<Path> topologies() throws IOException {
@@ -48,31 +47,32 @@ class TopologyImportTest {
 
     @ParameterizedTest
     @MethodSource("topologies")
-    void theCompiledConfigurationsGiveTheTopologyBack(Path file) throws Exception {
-        givesBack(Files.readString(file));
+    void publishedTopologySurvivesCompileAndImport(Path file) throws Exception {
+        assertRoundTrip(Files.readString(file));
     }
 
-    /** Random clusters: what a server has, its site has or all have it. */
+    /** Each setting is randomly declared for a server, for its site or for the whole cluster. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void aRandomTopologyComesBack(int seed) throws Exception {
+    void randomTopologySurvivesCompileAndImport(int seed) throws Exception {
         var random = new Random(seed);
         boolean gateway = random.nextBoolean();
         boolean leaf = !gateway && random.nextBoolean();
         var text = new StringBuilder("format: 1\ncluster: { name: C, server_version: 2.12.15, unique_value: "
                 + List.of("none", "server_name").get(random.nextInt(2)) + " }\n");
         text.append("defaults: { ports: { monitor: 8222 }, ")
-                .append(settings(random).substring(2))
+                .append(randomSettings(random).substring(2))
                 .append("\nsites:\n");
         for (int site = 0; site < 2 + random.nextInt(2); site++) {
             text.append("  - name: s%d\n    dc: s%<d\n    defaults: ".formatted(site))
-                    .append(settings(random))
+                    .append(randomSettings(random))
                     .append("\n    servers:\n");
             for (int i = 0; i < 1 + random.nextInt(3); i++) {
                 text.append("      - { name: s%d_n%d, host: 10.0.%d.%d, ".formatted(site, i, site, i))
-                        .append(gateway ? "ports: { gateway: 7222 }, " : leaf ? "ports: { leaf: 7422 }, " : "")
+                        .append(gateway ? "ports: { gateway: 7222 }, " : "")
+                        .append(leaf ? "ports: { leaf: 7422 }, " : "")
                         .append(random.nextBoolean() ? "listen: 10.0.%d.%d, ".formatted(site, i) : "")
-                        .append(settings(random).substring(2))
+                        .append(randomSettings(random).substring(2))
                         .append('\n');
             }
         }
@@ -89,10 +89,12 @@ class TopologyImportTest {
                 .filter(u -> random.nextBoolean())
                 .forEach(u -> text.append(u).append('\n'));
 
-        givesBack(text.toString());
+        assertRoundTrip(text.toString());
     }
 
-    /** nats-server configures the users of the global account apart from accounts: a list, one alone, or a token. */
+    /**
+     * nats-server configures the global account outside {@code accounts}: with a list of users, one user, or a token.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -102,7 +104,7 @@ class TopologyImportTest {
                 "{ name: $G, users: [{ user: a, password: { env: A } }] }",
                 "{ name: $G, users: [{ password: { env: TOKEN } }] }"
             })
-    void theGlobalAccountComesBack(String accounts) throws Exception {
+    void globalAccountSurvivesCompileAndImport(String accounts) throws Exception {
         String topology = """
                 format: 1
                 cluster: { name: C, server_version: 2.12.15 }
@@ -110,11 +112,11 @@ class TopologyImportTest {
                 accounts: [%s]
                 """.formatted(accounts);
 
-        givesBack(topology);
+        assertRoundTrip(topology);
     }
 
     @Test
-    void streamsComeBackWithTheirPlacements() throws Exception {
+    void streamsAreImportedWithTheirPlacements() throws Exception {
         String topology = """
                 format: 1
                 cluster: { name: C, server_version: 2.12.15 }
@@ -132,7 +134,7 @@ class TopologyImportTest {
                       external: { api: JS.shop, deliver: to.shop } }] }
                   - { kv: SETTINGS, account: APP, history: 5, ttl: 2m }
                 """;
-        List<StreamConf> streams = requests(topology).values().stream()
+        List<StreamConf> streams = streamRequests(topology).values().stream()
                 .map(json -> new StreamConf("APP", StreamRequest.settings(json), null))
                 .toList();
 
@@ -145,11 +147,11 @@ class TopologyImportTest {
                         streams)
                 .text();
 
-        assertThat(requests(text)).as(text).isEqualTo(requests(topology));
+        assertThat(streamRequests(text)).as(text).isEqualTo(streamRequests(topology));
     }
 
     @Test
-    void aRedactedValueOfAStreamIsNamedAndNotWritten() throws Exception {
+    void redactedStreamValueIsNamedInACommentAndNotWritten() throws Exception {
         String config = JsonRedaction.redact("""
                 {"name":"A","description":"ssh://git@example/x","metadata":{"key":"id","owner":"shop"}}""");
         var stream = new StreamConf("$G", StreamRequest.settings(config), null);
@@ -161,7 +163,7 @@ class TopologyImportTest {
     }
 
     @Test
-    void aSettingOfAStreamWithoutAKeyIsNamed() throws Exception {
+    void streamSettingWithoutATopologyKeyIsNamedInAComment() throws Exception {
         var stream = new StreamConf(
                 "$G", StreamRequest.settings("{\"name\":\"A\",\"allow_msg_ttl\":true,\"sealed\":false}"), null);
 
@@ -171,7 +173,7 @@ class TopologyImportTest {
     }
 
     @Test
-    void theSiteInWhichAllLeadersOfAPlacementAreIsGuessed() throws Exception {
+    void preferredSiteIsGuessedIfAllLeadersAreInOneSite() throws Exception {
         List<ServerConf> servers = new ArrayList<>();
         for (String name : List.of("us_1", "us_2", "eu_1")) {
             servers.addAll(servers("server_name: " + name + ", cluster { name: C, listen: 6222 }"));
@@ -181,11 +183,11 @@ class TopologyImportTest {
                         servers,
                         VERSION,
                         List.of(
-                                led("A", "ha:1", "us_1"),
-                                led("B", "ha:1", "us_2"),
-                                led("C", "ha:2", "us_1"),
-                                led("D", "ha:2", "eu_1"),
-                                led("E", "ha:3", null)))
+                                streamWithLeader("A", "ha:1", "us_1"),
+                                streamWithLeader("B", "ha:1", "us_2"),
+                                streamWithLeader("C", "ha:2", "us_1"),
+                                streamWithLeader("D", "ha:2", "eu_1"),
+                                streamWithLeader("E", "ha:3", null)))
                 .text();
 
         assertThat(text).contains("""
@@ -199,20 +201,20 @@ class TopologyImportTest {
                 """);
     }
 
-    private static StreamConf led(String name, String tag, @Nullable String leader) {
+    private static StreamConf streamWithLeader(String name, String tag, @Nullable String leader) {
         String json = "{\"name\":\"" + name + "\",\"placement\":{\"tags\":[\"" + tag + "\"]}}";
         return new StreamConf("$G", StreamRequest.settings(json), leader);
     }
 
-    /** What the topology asks JetStream for, by stream. */
-    private static Map<String, String> requests(String topology) {
+    /** Returns the JetStream request for each stream of a topology. */
+    private static Map<String, String> streamRequests(String topology) {
         var source = Topologies.resolve(topology).source();
         return source.streams().stream()
                 .collect(Collectors.toMap(s -> s.name().text(), s -> StreamRequest.of(s, source.tags(s))));
     }
 
     @Test
-    void hubsOfOthersAndMqttComeBack() throws Exception {
+    void hubsAndMqttSurviveCompileAndImport() throws Exception {
         String topology = """
                 format: 1
                 cluster: { name: C, server_version: 2.12.15 }
@@ -222,7 +224,7 @@ class TopologyImportTest {
                 hubs: [{ account: APP, urls: ["tls://connect.ngs.global:7422"], creds_file: /etc/nats/ngs.creds }]
                 """;
 
-        givesBack(topology);
+        assertRoundTrip(topology);
 
         assertThat(TopologyImport.of(
                                 servers(Topologies.compile(topology))
@@ -237,7 +239,7 @@ class TopologyImportTest {
     }
 
     @Test
-    void aUserAloneIsInTheGlobalAccount() throws Exception {
+    void userOutsideAccountsIsImportedIntoTheGlobalAccount() throws Exception {
         List<ServerConf> servers = servers("authorization { user: a, password: $A }");
 
         assertThat(TopologyImport.of(servers, VERSION, List.of()).text())
@@ -245,7 +247,7 @@ class TopologyImportTest {
                         "name: \"$G\"\n    users:\n      - { user: a, password: { env: A }, context: { name: nats-g } }");
     }
 
-    /** What a server of one cluster can have, in the shapes that public deployments use. */
+    /** The inputs are shapes of configurations that public deployments use. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -289,7 +291,7 @@ class TopologyImportTest {
                 "cluster { name: C, port: 6222 }\noperator: op.jwt\nresolver: MEMORY\n"
                         + "leafnodes { no_advertise: true, remotes: [ { url: nats-leaf://h:7422, account: AB, credentials: a.creds } ] }"
             })
-    void aSettingOfPublicDeploymentsIsKept(String settings) throws Exception {
+    void settingsOfPublicDeploymentsAreReproduced(String settings) throws Exception {
         String routes = "cluster { routes: [ tls://n1:6222, tls://n2:6222 ], ";
         String text = settings.replace("cluster { ", routes);
         List<ServerConf> servers = servers("server_name: n1\n" + text, "server_name: n2\n" + text);
@@ -297,9 +299,9 @@ class TopologyImportTest {
         assertReproduced(servers);
     }
 
-    /** Containers are reached under other ports than they listen on. */
+    /** A container may publish another port than the one on which it listens. */
     @Test
-    void theAddressesOfRoutesAreKept() throws Exception {
+    void routePortPublishedByAContainerIsReproduced() throws Exception {
         List<ServerConf> servers = servers(
                 "server_name: n1\ncluster { name: C, port: 6222, routes: [ nats://10.0.0.2:16222, nats://10.0.0.3:16222 ] }",
                 "server_name: n2\ncluster { name: C, port: 6222, routes: [ nats://10.0.0.1:16222, nats://10.0.0.3:16222 ] }",
@@ -310,7 +312,7 @@ class TopologyImportTest {
                 .contains("another port than that on which n1, n2, n3 listen");
     }
 
-    /** JetStream needs a port for routes beside a gateway; without it, the server can do without. */
+    /** With a gateway, JetStream needs a route port. A server without JetStream does not. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -318,20 +320,20 @@ class TopologyImportTest {
                 "cluster { port: 6222 }",
                 "cluster { port: 6222, routes: [ nats://n1:6222 ] }\njetstream { store_dir: /data }"
             })
-    void theOnlyServerWithAGatewayKeepsItsPorts(String settings) throws Exception {
+    void singleServerWithAGatewayKeepsItsPorts(String settings) throws Exception {
         assertReproduced(servers("server_name: n1\n"
                 + "gateway { name: C, port: 7222, gateways: [ { name: D, url: nats://d1:7222 } ] }\n"
                 + settings));
     }
 
     @Test
-    void theOnlyServerWithoutJetStreamKeepsItsPortForRoutes() throws Exception {
+    void singleServerWithoutJetStreamKeepsItsRoutePort() throws Exception {
         assertReproduced(servers("server_name: n1\ncluster { name: C, listen: \"10.0.0.1:6248\", pool_size: 5 }"));
     }
 
     /** Unique tags only matter where servers share the replicas of a stream. */
     @Test
-    void theOnlyServerNeedsNoUniqueTag() throws Exception {
+    void singleServerNeedsNoUniqueTag() throws Exception {
         assertReproduced(servers("server_name: n1\njetstream { store_dir: /data, unique_tag: \"rack:\" }"));
     }
 
@@ -348,9 +350,9 @@ class TopologyImportTest {
                 .allSatisfy(s -> assertThat(s.settings()).isEmpty());
     }
 
-    /** nats-server 2.9 and 2.10 take a text as one second here, or do not start. */
+    /** nats-server 2.9 and 2.10 read a string here as one second, or refuse to start. */
     @Test
-    void timesOfAuthorizationStayNumbersOfSeconds() throws Exception {
+    void leafNodeTimeoutsStayNumbersOfSeconds() throws Exception {
         List<ServerConf> servers = servers(
                 "leafnodes { port: 7422, reconnect: 5, authorization { user: l, password: p, timeout: 0.75 } }");
 
@@ -373,7 +375,7 @@ class TopologyImportTest {
     }
 
     @Test
-    void serversOfAClusterWithoutANameCanGetOne() throws Exception {
+    void namingAnUnnamedClusterNeedsOnlyARestart() throws Exception {
         String routes = "cluster { port: 6222, routes: [ nats://n1:6222, nats://n2:6222 ] }";
         List<ServerConf> servers = servers("server_name: n1\n" + routes, "server_name: n2\n" + routes);
         var comparison =
@@ -387,7 +389,7 @@ class TopologyImportTest {
     }
 
     @Test
-    void aPortThatIsNotKnownIsLeftOut() throws Exception {
+    void portFromAnUnknownVariableIsOmitted() throws Exception {
         String topology = TopologyImport.of(servers("port: $PORT\nhttp_port: $MONITOR"), VERSION, List.of())
                 .text();
 
@@ -395,7 +397,7 @@ class TopologyImportTest {
     }
 
     @Test
-    void anAddressInBracketsIsAHost() throws Exception {
+    void ipv6ListenAddressBecomesTheHost() throws Exception {
         List<ServerConf> servers = servers(
                 "server_name: n1\ncluster { name: C, listen: \"[fd00::1]:6222\", routes: [ \"nats://[fd00::2]:6222\" ] }",
                 "server_name: n2\ncluster { name: C, listen: \"[fd00::2]:6222\", routes: [ \"nats://[fd00::1]:6222\" ] }");
@@ -407,7 +409,7 @@ class TopologyImportTest {
 
     /** On platforms such as Fly, the only route is a name that leads to all servers. */
     @Test
-    void aNameThatLeadsToAllServersIsNoHost() throws Exception {
+    void dnsNameSharedByAllServersIsNotUsedAsAHost() throws Exception {
         String text =
                 "server_name: n%d\ncluster { name: C, listen: \"[fd00::%<d]:6222\", routes: [ nats://c.internal:6222 ] }";
         List<ServerConf> servers = servers(text.formatted(1), text.formatted(2));
@@ -461,7 +463,7 @@ class TopologyImportTest {
                   - { nkey: UABB22DG2FQRLOXXWOKZVDYBFODAHSED727MM6LSAU7K4WWYWDRX25K6 }
             """;
 
-    private static String settings(Random random) {
+    private static String randomSettings(Random random) {
         List<String> all = List.of(
                 "tags: [\"ha:%d\"]",
                 "store_dir: \"/data/{server}/%d\"",
@@ -477,22 +479,22 @@ class TopologyImportTest {
                 .collect(Collectors.joining(", ", "{ ", " }"));
     }
 
-    private static void givesBack(String topology) throws ConfException {
+    private static void assertRoundTrip(String topology) throws ConfException {
         Map<String, List<ServerConf>> clusters = servers(Topologies.compile(topology));
         assertThat(clusters).isNotEmpty();
         for (List<ServerConf> servers : clusters.values()) {
             String text = TopologyImport.of(servers, VERSION, List.of()).text();
 
             assertThat(Topologies.check(text)).as(topology + text).noneMatch(d -> d.severity() == Severity.ERROR);
-            Map<String, Object> content = content(text);
-            content(topology)
+            Map<String, Object> content = resolvedSettings(text);
+            resolvedSettings(topology)
                     .forEach((name, value) -> assertThat(content.get(name))
                             .as(name + " of " + topology + text)
                             .isEqualTo(value));
-            List<ServerConf> again =
+            List<ServerConf> recompiled =
                     servers(Topologies.compile(text)).values().iterator().next();
             for (ServerConf server : servers) {
-                ConfBlock other = again.stream()
+                ConfBlock other = recompiled.stream()
                         .filter(s -> s.name().equals(server.name()))
                         .findFirst()
                         .orElseThrow()
@@ -501,12 +503,12 @@ class TopologyImportTest {
                         .as(text)
                         .isEmpty();
             }
-            assertThat(TopologyImport.of(again, VERSION, List.of()).text()).isEqualTo(text);
+            assertThat(TopologyImport.of(recompiled, VERSION, List.of()).text()).isEqualTo(text);
         }
     }
 
-    /** What a topology says of its cluster and of the servers that run, wherever and in whatever order it stands. */
-    private static Map<String, Object> content(String text) {
+    /** Returns the resolved settings of the cluster and its servers, independently of where they are declared. */
+    private static Map<String, Object> resolvedSettings(String text) {
         ClusterModel cluster = Topologies.resolve(text).backbone();
         var content = new TreeMap<String, Object>();
         content.put("cluster", cluster.name() + " " + cluster.domain());
@@ -533,7 +535,9 @@ class TopologyImportTest {
         return content;
     }
 
-    /** The running servers of each cluster without remotes to another one: these have a place in the topology of that. */
+    /**
+     * Returns the servers of each cluster. Leaf clusters are left out, since they belong to the backbone's topology.
+     */
     private static Map<String, List<ServerConf>> servers(SortedMap<String, String> files) throws ConfException {
         var clusters = new TreeMap<String, List<ServerConf>>();
         var reader = new ConfReader(path -> files.get(Path.of(path).normalize().toString()), variable -> null);
@@ -541,8 +545,7 @@ class TopologyImportTest {
             if (file.getKey().contains("/servers/") && !file.getKey().contains("/leafs/")) {
                 ConfBlock conf = reader.read(file.getKey(), file.getValue());
                 clusters.computeIfAbsent(file.getKey().replaceFirst("/servers/.*", ""), k -> new ArrayList<>())
-                        .add(new ServerConf(
-                                file.getKey(), String.valueOf(conf.get("server_name")), true, ConfMeaning.of(conf)));
+                        .add(ServerConf.of(file.getKey(), conf));
             }
         }
         return clusters;
@@ -558,7 +561,7 @@ class TopologyImportTest {
     }
 
     @Test
-    void noSecretIsCopied() throws Exception {
+    void importedTopologyContainsNoSecret() throws Exception {
         String text = """
                 server_name: n1
                 cluster { name: C, port: 6222, authorization { user: r, password: hidden1, token: hidden2 }
@@ -572,11 +575,11 @@ class TopologyImportTest {
                 accounts { APP { users: [ { user: a, password: hidden6 }, { user: b, password: $B_PASS } ] } }
                 """;
 
-        TopologyImport.Imported made =
+        TopologyImport.Imported imported =
                 TopologyImport.of(servers(text, text.replace("name: n1", "name: n2")), VERSION, List.of());
 
-        assertThat(made.text()).doesNotContain("hidden").contains("/etc/hub.creds");
-        assertThat(made.secrets())
+        assertThat(imported.text()).doesNotContain("hidden").contains("/etc/hub.creds");
+        assertThat(imported.secrets())
                 .containsOnlyKeys(
                         "A_PASSWORD",
                         "AUTHORIZATION_TOKEN",
@@ -587,11 +590,11 @@ class TopologyImportTest {
                         "MQTT_PASSWORD",
                         "ROUTE_PASSWORD",
                         "ROUTE_TOKEN")
-                .hasEntrySatisfying("A_PASSWORD", s -> assertThat(s.place()).isEqualTo("n1.conf:10"));
+                .hasEntrySatisfying("A_PASSWORD", s -> assertThat(s.location()).isEqualTo("n1.conf:10"));
     }
 
     @Test
-    void whatIsGuessedIsSaid() throws Exception {
+    void guessedSitesAndHostsAreNamedInTheHeader() throws Exception {
         String[] texts = IntStream.of(1, 2, 3, 4)
                 .mapToObj(i -> "server_name: " + (i < 3 ? "paris-" : "madrid-") + i
                         + "\ncluster { name: C, port: 6222, routes: [ nats://h1:6222, nats://h2:6222, nats://h3:6222,"

@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ToldSettingsTest {
-    /** On the left what the observer makes of the answer of a server. */
+class ComparableSettingsTest {
+    /** The columns are the observed settings, the compiled configuration and the expected difference. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                // announces an address, and listens everywhere
+                // advertises an address, and listens on all interfaces
                 "listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 0.0.0.0:8222"
                         + " | listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http_port: 8222 |",
-                // the same, but its monitoring listens elsewhere: the announced address looks like that of the listener
+                // monitoring listens elsewhere, so the advertised address is observed as the listen address
                 "listen: 10.0.0.1:4222; http: 127.0.0.1:8222"
                         + " | listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 127.0.0.1:8222 |",
-                // announces a name, and listens on one address
+                // advertises a name, and listens on one address
                 "listen: 0.0.0.0:4222; client_advertise: n.example:4222; http: 10.0.0.1:8222"
                         + " | listen: 10.0.0.1:4222; client_advertise: n.example:4222; http_port: 8222 |",
-                // announces nothing
+                // advertises nothing
                 "listen: 10.0.0.1:4222; http: 10.0.0.1:8222 | listen: 10.0.0.1:4222; http_port: 8222 |",
                 "listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 0.0.0.0:8222"
                         + " | listen: 10.0.0.1:4222; http: 0.0.0.0:8222 |",
-                // what really differs
+                // real differences
                 "listen: 0.0.0.0:4222; http: 0.0.0.0:8222"
                         + " | listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http_port: 8222 | client_advertise added",
                 "listen: 0.0.0.0:4222; client_advertise: 10.0.0.1:4222; http: 0.0.0.0:8222"
@@ -42,15 +42,21 @@ class ToldSettingsTest {
             })
     void addressesAreComparedAsAServerReportsThem(String reported, String compiled, @Nullable String difference)
             throws ConfException {
-        ConfBlock told = read(reported);
+        assertDifference(reported, compiled, difference);
+    }
+
+    private static void assertDifference(String reported, String compiled, @Nullable String difference)
+            throws ConfException {
+        ConfBlock report = read(reported);
         ConfBlock configuration = read(compiled);
 
-        assertThat(SettingChanges.between(ToldSettings.of(told, configuration), ToldSettings.of(configuration, told)))
+        assertThat(SettingChanges.between(
+                        ToldSettings.of(report, configuration), ToldSettings.of(configuration, report)))
                 .extracting(c -> c.name() + " " + c.how().word())
                 .isEqualTo(difference == null ? List.of() : List.of(difference));
     }
 
-    /** Up to 2.9, a server reports neither of the two, whatever its configuration is. */
+    /** Up to 2.9, a server reports neither {@code unique_tag} nor {@code sync_interval}. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -59,13 +65,13 @@ class ToldSettingsTest {
                 "domain: hub, sync_interval: 2m | domain: hub, unique_tag: u, sync_interval: 2m | jetstream.unique_tag added",
                 "domain: hub, unique_tag: u, sync_interval: 2m | domain: hub, sync_interval: 2m | jetstream.unique_tag removed"
             })
-    void theUniqueTagIsComparedWhereServersReportIt(String reported, String compiled, @Nullable String difference)
+    void uniqueTagIsComparedOnlyIfTheServerReportsIt(String reported, String compiled, @Nullable String difference)
             throws ConfException {
         String block = "listen: 10.0.0.1:4222; jetstream { %s }";
-        addressesAreComparedAsAServerReportsThem(block.formatted(reported), block.formatted(compiled), difference);
+        assertDifference(block.formatted(reported), block.formatted(compiled), difference);
     }
 
-    /** A server also reports the accounts that every server has, and no users; one that was not asked reports no account. */
+    /** A server reports the built-in accounts too, but no users. One that was not asked reports no accounts. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -78,7 +84,7 @@ class ToldSettingsTest {
             })
     void accountsAreComparedByTheirNames(String reported, String compiled, @Nullable String difference)
             throws ConfException {
-        addressesAreComparedAsAServerReportsThem(
+        assertDifference(
                 reported.contains("accounts") ? "server_name: a; " + reported : reported,
                 "server_name: a; " + compiled,
                 difference);

@@ -1,0 +1,105 @@
+package io.stretchc.importer;
+
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfBlock.Place;
+import io.stretchc.compiler.conf.ConfBlock.Unset;
+import io.stretchc.compiler.conf.Numbers;
+import io.stretchc.language.diag.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts settings that have no topology key into entries of {@code extra}, and replaces secrets by references.
+ *
+ * @param stringMapper applied to each string that is not a secret
+ */
+record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper) {
+    /** Durations that nats-server 2.9 and 2.10 accept only as a number of seconds. */
+    private static final Set<String> DURATIONS_IN_SECONDS = Set.of("timeout", "reconnect");
+
+    /** Creates a converter for settings that all servers share. */
+    static ExtraSettings shared(SecretRegistry secrets) {
+        return new ExtraSettings(secrets, text -> text);
+    }
+
+    /** Creates a converter for the settings of one server, which replaces its name by a placeholder. */
+    static ExtraSettings forServer(SecretRegistry secrets, ServerConf server) {
+        return new ExtraSettings(secrets, server::insertPlaceholder);
+    }
+
+    /**
+     * Converts one setting of a block.
+     *
+     * @param owner to whom a secret in it belongs, such as a user
+     * @return null if the setting is absent, or holds a secret that no variable can replace
+     */
+    @Nullable
+    Object convert(ConfBlock block, String name, String owner) {
+        Object value = block.get(name);
+        if (isSecretScalar(name, value)) {
+            return secrets.registerVariable(block, name, owner);
+        }
+        if (value == null) {
+            return null;
+        }
+        return convertValue(
+                DURATIONS_IN_SECONDS.contains(name) ? Numbers.seconds(value) : value, owner, block.place(name));
+    }
+
+    /** URLs with credentials do not count here, because {@link #convertString} names them after their host. */
+    private static boolean isSecretScalar(String name, @Nullable Object value) {
+        if (value instanceof String text) {
+            boolean looksSecret = Secrets.looksSecret(text) && !isUrl(text);
+            return (Secrets.namesSecret(name) || looksSecret) && !Secrets.plainlyPublic(name, text);
+        }
+        return Secrets.namesSecret(name) && !(value instanceof ConfBlock) && !(value instanceof List);
+    }
+
+    private @Nullable Object convertValue(Object value, String owner, @Nullable Place location) {
+        if (value instanceof ConfBlock block) {
+            var map = new YamlMap();
+            block.keySet().forEach(name -> map.putIfNotNull(name, convert(block, name, owner)));
+            return map;
+        }
+        if (value instanceof List<?> list) {
+            return convertList(list, owner, location);
+        }
+        if (value instanceof String text) {
+            return convertString(text, location);
+        }
+        if (value instanceof Unset variable) {
+            return secrets.registerVariable(variable.toString(), location, owner, "");
+        }
+        return value;
+    }
+
+    private List<Object> convertList(List<?> list, String owner, @Nullable Place location) {
+        var items = new ArrayList<Object>();
+        for (Object item : list) {
+            String user = item instanceof ConfBlock block ? block.text("user") : null;
+            Object converted = convertValue(item, user == null ? owner : user, location);
+            if (converted != null) {
+                items.add(converted);
+            }
+        }
+        return items;
+    }
+
+    private @Nullable Object convertString(String text, @Nullable Place location) {
+        if (!Secrets.looksSecret(text)) {
+            return stringMapper.apply(text);
+        }
+        if (!isUrl(text)) {
+            return null;
+        }
+        String host = ServerConf.addressOf(text).replaceFirst(":\\d+$", "");
+        return secrets.registerVariable(text, location, host, "url");
+    }
+
+    private static boolean isUrl(String text) {
+        return text.contains("://");
+    }
+}

@@ -1,0 +1,197 @@
+package io.stretchc.importer;
+
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.resolve.HostPort;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the host at which the other servers reach each server, which a configuration need not state. The first of
+ * these that applies is used:
+ *
+ * <ol>
+ *   <li>the host that the server advertises, or the only one on which it listens;
+ *   <li>the route that contains the server's name;
+ *   <li>the only route that other servers list and this one does not;
+ *   <li>as a guess, any route that no other server has claimed.
+ * </ol>
+ */
+final class HostGuesser {
+    private final List<ServerConf> servers;
+    private final Map<String, Set<String>> routesByServer = new HashMap<>();
+    private final Set<String> allRoutes = new LinkedHashSet<>();
+
+    /** The empty string stands for a host that is not determined yet. */
+    private final Map<String, String> hostsByServer = new LinkedHashMap<>();
+
+    private final Set<String> guessedServers = new LinkedHashSet<>();
+
+    HostGuesser(List<ServerConf> servers) {
+        this.servers = servers;
+        for (ServerConf server : servers) {
+            var routes = new LinkedHashSet<String>();
+            server.routes().stream().filter(HostGuesser::isLiteral).forEach(routes::add);
+            routesByServer.put(server.name(), routes);
+            allRoutes.addAll(routes);
+        }
+        for (ServerConf server : servers) {
+            String host = findStatedHost(server)
+                    .or(() -> findRouteWithName(server))
+                    .or(() -> findByElimination(server))
+                    .orElse("");
+            hostsByServer.put(server.name(), host);
+        }
+        separateCollidingServers();
+        assignUnclaimedRoutes();
+        separateCollidingServers();
+    }
+
+    String hostOf(ServerConf server) {
+        return hostsByServer.getOrDefault(server.name(), server.name());
+    }
+
+    /** Returns the names of the servers whose host is only a guess. */
+    Set<String> guessedServers() {
+        return guessedServers;
+    }
+
+    /**
+     * Returns the port in the routes to a server if it differs from the port on which the server listens, as with a
+     * container that publishes another port. Returns null otherwise.
+     */
+    @Nullable
+    Long findPublishedPort(ServerConf server) {
+        String ownRoute = routeAddress(hostOf(server), server);
+        String hostPrefix = ownRoute.replaceFirst("\\d+$", "");
+        List<String> routesToHost = allRoutes.stream()
+                .filter(route -> route.startsWith(hostPrefix) && route.indexOf(':', hostPrefix.length()) < 0)
+                .toList();
+        return routesToHost.size() != 1 || routesToHost.contains(ownRoute) ? null : HostPort.port(routesToHost.get(0));
+    }
+
+    boolean sharesHost(ServerConf server) {
+        return servers.stream()
+                .anyMatch(other ->
+                        !other.name().equals(server.name()) && hostOf(other).equals(hostOf(server)));
+    }
+
+    /** Returns the advertised host, or else the listen host unless all routes lead elsewhere. */
+    private Optional<String> findStatedHost(ServerConf server) {
+        ConfBlock conf = server.meaning();
+        ConfBlock cluster = conf.block("cluster");
+        for (String advertised : Arrays.asList(cluster.text("advertise"), conf.text("client_advertise"))) {
+            if (advertised != null && !advertised.isEmpty() && isLiteral(advertised)) {
+                return Optional.of(HostPort.host(ServerConf.addressOf(advertised)));
+            }
+        }
+        return Stream.of(cluster, conf)
+                .map(ServerConf::listenHost)
+                .filter(host -> !isWildcard(host))
+                .filter(host -> allRoutes.isEmpty() || allRoutes.contains(routeAddress(host, server)))
+                .findFirst();
+    }
+
+    private Optional<String> findRouteWithName(ServerConf server) {
+        Pattern nameAsWord = Pattern.compile(
+                "(^|[^A-Za-z0-9])" + Pattern.quote(server.name()) + "([^A-Za-z0-9]|$)", Pattern.CASE_INSENSITIVE);
+        List<String> hosts = allRoutes.stream()
+                .map(HostPort::host)
+                .filter(nameAsWord.asPredicate())
+                .distinct()
+                .toList();
+        return hosts.size() == 1 ? Optional.of(hosts.get(0)) : Optional.empty();
+    }
+
+    /** A server often lists routes to all servers but itself. A single server without routes is local. */
+    private Optional<String> findByElimination(ServerConf server) {
+        if (servers.size() == 1 && allRoutes.isEmpty()) {
+            return Optional.of("127.0.0.1");
+        }
+        Set<String> ownRoutes = routesOf(server);
+        String portSuffix = ":" + server.routePort();
+        List<String> unlisted =
+                allRoutes.stream().filter(route -> !ownRoutes.contains(route)).toList();
+        List<String> withOwnPort =
+                unlisted.stream().filter(route -> route.endsWith(portSuffix)).toList();
+        List<String> candidates = withOwnPort.isEmpty() ? unlisted : withOwnPort;
+        return candidates.size() == 1 ? Optional.of(HostPort.host(candidates.get(0))) : Optional.empty();
+    }
+
+    private void assignUnclaimedRoutes() {
+        var claimed = new HashSet<String>();
+        servers.forEach(server -> claimed.add(routeAddress(hostOf(server), server)));
+        for (ServerConf server : servers) {
+            if (hostOf(server).isEmpty()) {
+                Set<String> ownRoutes = routesOf(server);
+                boolean listsAllRoutes = ownRoutes.size() == allRoutes.size();
+                String address = allRoutes.stream()
+                        .filter(route -> !claimed.contains(route) && (listsAllRoutes || !ownRoutes.contains(route)))
+                        .findFirst()
+                        .orElseGet(() -> fallbackHost(server));
+                claimed.add(address);
+                recordGuess(server, HostPort.host(address));
+            }
+        }
+    }
+
+    /** Returns the host of all other servers if they share one, or else the server's name. */
+    private String fallbackHost(ServerConf server) {
+        List<String> knownHosts = hostsByServer.values().stream()
+                .filter(host -> !host.isEmpty())
+                .distinct()
+                .toList();
+        return knownHosts.size() == 1 && !routesOf(server).isEmpty() ? knownHosts.get(0) : server.name();
+    }
+
+    /**
+     * Two servers cannot have the same host and client port. If they seem to, they run in containers, or one DNS name
+     * leads to all of them. Each then gets the address on which it listens for routes, or else its name.
+     */
+    private void separateCollidingServers() {
+        Map<String, List<ServerConf>> serversByClientAddress = servers.stream()
+                .filter(server -> !hostOf(server).isEmpty())
+                .collect(Collectors.groupingBy(
+                        server -> hostOf(server) + ":" + ServerConf.listenPort(server.meaning())));
+        for (List<ServerConf> group : serversByClientAddress.values()) {
+            if (group.size() > 1) {
+                for (ServerConf server : group) {
+                    String routeHost = ServerConf.listenHost(server.meaning().block("cluster"));
+                    boolean isDistinct = !isWildcard(routeHost) && !routeHost.equals(hostOf(server));
+                    recordGuess(server, isDistinct ? routeHost : server.name());
+                }
+            }
+        }
+    }
+
+    private void recordGuess(ServerConf server, String host) {
+        guessedServers.add(server.name());
+        hostsByServer.put(server.name(), host);
+    }
+
+    private Set<String> routesOf(ServerConf server) {
+        return routesByServer.getOrDefault(server.name(), Set.of());
+    }
+
+    private static String routeAddress(String host, ServerConf server) {
+        return new HostPort(host, (int) server.routePort()).toString();
+    }
+
+    private static boolean isLiteral(String address) {
+        return !address.contains("$");
+    }
+
+    private static boolean isWildcard(String host) {
+        return host.equals(ServerConf.ALL_INTERFACES) || host.equals("::");
+    }
+}
