@@ -23,7 +23,7 @@ final class CommonSettings {
             Object firstValue = Objects.requireNonNull(all.get(0).get(key));
             if (all.stream().allMatch(settings -> settings.get(key) instanceof YamlMap)) {
                 common.add(key, extractNested(all, key));
-            } else if (key.equals(TAGS)) {
+            } else if (key.equals(TAGS) && all.stream().allMatch(CommonSettings::hasTagListOrNone)) {
                 common.add(TAGS, extractTags(all));
             } else if (all.stream().allMatch(settings -> firstValue.equals(settings.get(key)))) {
                 common.put(key, firstValue);
@@ -42,6 +42,11 @@ final class CommonSettings {
             }
         }
         return common;
+    }
+
+    /** A free-form block such as {@code server_metadata} may have a key of this name that is not a list. */
+    private static boolean hasTagListOrNone(YamlMap settings) {
+        return settings.getOrDefault(TAGS, List.of()) instanceof List;
     }
 
     private static List<Object> extractTags(List<YamlMap> all) {

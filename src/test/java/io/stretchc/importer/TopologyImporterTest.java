@@ -606,4 +606,12 @@ class TopologyImporterTest {
                 .contains("# Hosts: those of paris-1, paris-2, madrid-3, madrid-4 are a guess from the routes.")
                 .contains("name: paris\n", "name: madrid\n", "host: h4");
     }
+
+    @Test
+    void serverMetadataWithAKeyNamedTagsIsReproduced() throws Exception {
+        String common =
+                "server_metadata { tags: blue }\ncluster { name: C, port: 6222, routes: [ nats://n1:6222, nats://n2:6222 ] }";
+
+        assertReproduced(servers("server_name: n1\n" + common, "server_name: n2\n" + common));
+    }
 }
