@@ -241,6 +241,7 @@ class PlannerTest {
 
         assertThat(refusals).singleElement().satisfies(r -> {
             assertThat(r.reason()).isEqualTo(Reason.RESERVES_MISSING);
+            assertThat(r.serversWithoutStandIn()).extracting(ServerName::text).containsExactly("us_1", "us_2", "us_3");
             assertThat(r.sentence()).contains("`us_1`, `us_2`, `us_3`");
             assertThat(r.wayOut()).contains("stretchc arbiter TOPOLOGY --site emea");
         });

@@ -76,7 +76,7 @@ public final class PlacementSearch {
 
     /** Returns those of the servers that are hosts of this search, sorted. */
     public List<ServerName> filterHosts(Collection<ServerName> servers) {
-        return servers.stream().filter(hostTags::containsKey).sorted().toList();
+        return servers.stream().filter(hosts()::contains).sorted().toList();
     }
 
     /** Returns the hosts that match the tags, one for each unique tag. */
