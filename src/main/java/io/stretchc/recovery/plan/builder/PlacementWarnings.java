@@ -39,7 +39,7 @@ public final class PlacementWarnings {
      */
     public static Optional<String> describeManualFailback(
             PlanningContext context, Collection<StreamAssessment> movedStreams, String failbackCommand) {
-        boolean canRecordHome = StreamHome.noted(/* placed= */ false, context.version());
+        boolean canRecordHome = StreamHome.noted(/* hasDeclaredPlacement= */ false, context.version());
         List<StreamAssessment> affected = movedStreams.stream()
                 .filter(stream -> !context.hasDeclaredPlacement(stream))
                 .toList();

@@ -211,7 +211,7 @@ final class StreamRecoveryDecisions {
         scaleDowns.add(new ScaleDown(stream, holders == replicas ? holders + 1 : holders, finalReplicas));
         if (finalReplicas < replicas) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
-                    || StreamHome.noted(/* placed= */ false, context.version());
+                    || StreamHome.noted(/* hasDeclaredPlacement= */ false, context.version());
             String failback = failbackKnowsReplicas
                     ? "`stretchc plan restore` scales it back."
                     : "The topology does not declare it, so no plan scales it back: when the site is back, use"
