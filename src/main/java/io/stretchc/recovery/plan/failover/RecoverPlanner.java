@@ -80,7 +80,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     /** Without the site and the arbiters, the reachable members must be a majority of the remaining ones. */
     private void checkQuorumAfterRemovals() {
         int arbiters = (int) context.reachableArbiters().stream()
-                .filter(context.metaMembers()::contains)
+                .filter(arbiter -> context.metaMembers().contains(arbiter))
                 .count();
         int remaining = context.countVotes(context.metaMembers())
                 - context.metaMembersInSite().size()

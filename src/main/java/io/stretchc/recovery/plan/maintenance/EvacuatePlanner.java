@@ -55,7 +55,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
             PlanningContext context, List<ServerName> drained) {
         var hosts = new TreeMap<ServerName, List<String>>();
         context.reachableServers().forEach((name, state) -> hosts.put(name, state.tags()));
-        drained.forEach(hosts::remove);
+        hosts.keySet().removeAll(drained);
         return hosts;
     }
 

@@ -57,7 +57,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
 
     private static SortedMap<ServerName, List<String>> finalHostTags(PlanningContext context, StalePeers stalePeers) {
         SortedMap<ServerName, List<String>> hosts = context.reachableMemberTags();
-        stalePeers.namedServers().forEach(hosts::remove);
+        hosts.keySet().removeAll(stalePeers.namedServers());
         return hosts;
     }
 

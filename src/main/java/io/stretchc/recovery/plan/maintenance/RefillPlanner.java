@@ -30,7 +30,7 @@ import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -49,7 +49,7 @@ import java.util.function.Predicate;
  */
 public final class RefillPlanner extends AbstractScenarioPlanner {
     private final List<StreamAssessment> streams;
-    private final SortedSet<ServerName> laggingServers = new TreeSet<>();
+    private final NavigableSet<ServerName> laggingServers = new TreeSet<>();
 
     public RefillPlanner(PlanningContext context, Scenario.Refill scenario) {
         super(context, scenario, context.hostTags());
