@@ -1,7 +1,6 @@
 package io.stretchc.nats;
 
 import io.nats.client.NKey;
-import io.stretchc.lab.process.LabPlan;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -32,12 +31,6 @@ public final class KeyFiles {
                     "nkey file", path, "it holds no seed of a user; such a seed begins with SU");
         }
         return new Credentials.NkeySeed(seed.group());
-    }
-
-    // REMOVE: use generateUserNkey()
-    public static LabPlan.Key freshUser() {
-        UserNkey key = generateUserNkey();
-        return new LabPlan.Key(key.seed(), key.publicKey());
     }
 
     public static UserNkey generateUserNkey() {

@@ -19,11 +19,6 @@ public final class MarkdownDiff {
 
     private MarkdownDiff() {}
 
-    // REMOVE: render(diff, DiffBaseline, topologyFile)
-    public static String render(TopologyDiff diff, boolean live, String topologyFile) {
-        return render(diff, live ? DiffBaseline.LIVE_CLUSTER : DiffBaseline.OTHER_TOPOLOGY, topologyFile);
-    }
-
     /**
      * Renders the diff as GitHub-flavoured Markdown.
      *

@@ -7,11 +7,6 @@ import io.stretchc.language.diag.Messages;
 public final class TextDiff {
     private TextDiff() {}
 
-    // REMOVE: render(diff, DiffBaseline, screen)
-    public static String render(TopologyDiff diff, boolean live, Screen screen) {
-        return render(diff, live ? DiffBaseline.LIVE_CLUSTER : DiffBaseline.OTHER_TOPOLOGY, screen);
-    }
-
     public static String render(TopologyDiff diff, DiffBaseline baseline, Screen screen) {
         var text = new TextLines().add(Messages.plain(diff.cluster()) + "  ");
         if (!diff.different()) {

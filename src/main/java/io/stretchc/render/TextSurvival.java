@@ -15,11 +15,6 @@ public final class TextSurvival {
 
     private TextSurvival() {}
 
-    // REMOVE: render(table, screen) or renderWithAffectedGroups(table, screen)
-    public static String render(SurvivalTable table, boolean explained, Screen screen) {
-        return explained ? renderWithAffectedGroups(table, screen) : render(table, screen);
-    }
-
     public static String render(SurvivalTable table, Screen screen) {
         return screen.lines(renderLosses(table, screen) + renderLimits(table, screen));
     }

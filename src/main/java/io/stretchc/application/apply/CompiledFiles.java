@@ -43,7 +43,7 @@ final class CompiledFiles {
         Path root = Path.of(out).resolve(cluster.directory());
         try {
             return new OutputDirectory(root, String.valueOf(Path.of(file).getFileName()))
-                    .changes(texts, false).stream()
+                    .findPartialChanges(texts).stream()
                             .filter(c -> c.kind() == Change.Kind.CHANGE && c.matters() && !differsOnlyInTags(c))
                             .map(c -> root.resolve(c.path()))
                             .findFirst();

@@ -1,7 +1,5 @@
 package io.stretchc.application.lab;
 
-import static io.stretchc.platform.json.JsonResult.all;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;

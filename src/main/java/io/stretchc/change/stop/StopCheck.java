@@ -67,13 +67,6 @@ public final class StopCheck {
         return List.copyOf(check.obstacles);
     }
 
-    // REMOVE: findObstacles(topology, snapshot, servers, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE))
-    public static List<Obstacle> of(
-            ResolvedTopology topology, ClusterSnapshot snapshot, Collection<ServerName> servers, boolean singles) {
-        return findObstacles(
-                topology, snapshot, servers, singles ? Set.of(StopTolerance.SINGLE_REPLICA_PAUSE) : Set.of());
-    }
-
     /** Merges the obstacles of several snapshots, keeping the first of each kind and subject. */
     static List<Obstacle> merge(List<List<Obstacle>> obstaclesPerSnapshot) {
         NavigableSet<Obstacle> merged = newObstacleSet();

@@ -3,7 +3,6 @@ package io.stretchc.cluster.snapshot;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.platform.json.Inline;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Key;
 import java.util.List;
 import java.util.Optional;
@@ -51,11 +50,6 @@ public record StreamConfig(
     /** Returns whether messages stay until a limit is reached, as opposed to interest or work-queue retention. */
     public boolean hasLimitsRetention() {
         return retention.equals("limits");
-    }
-
-    // REMOVE: use parsed().maxBytes(), maxMessages() or maxConsumers()
-    public long limit(String name) {
-        return Math.max(0, JsonText.tree(json).path(name).asLong());
     }
 
     /** Returns the name of the stream that this one mirrors. */

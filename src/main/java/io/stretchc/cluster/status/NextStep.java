@@ -46,11 +46,6 @@ public record NextStep(
         servers = List.copyOf(servers);
     }
 
-    // REMOVE: use NextStep.run, manual or declareStandIns
-    public NextStep(String text, @Nullable String command) {
-        this(command == null ? Kind.MANUAL : Kind.PLAN, text, command, List.of());
-    }
-
     public static NextStep run(Kind kind, String text, String command) {
         return new NextStep(kind, text, command, List.of());
     }

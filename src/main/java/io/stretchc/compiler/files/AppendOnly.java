@@ -54,15 +54,6 @@ public record AppendOnly(FileChannel channel) implements AutoCloseable {
         }
     }
 
-    // REMOVE: append(text) or appendAndSync(text)
-    public void append(String text, boolean keep) throws IOException {
-        if (keep) {
-            appendAndSync(text);
-        } else {
-            append(text);
-        }
-    }
-
     /** Appends text, and returns only when it and everything before it is on disk. */
     public void appendAndSync(String text) throws IOException {
         long previousSize = channel.size();

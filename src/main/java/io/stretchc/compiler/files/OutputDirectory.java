@@ -91,11 +91,6 @@ public record OutputDirectory(Path root, String topology) {
         return changes;
     }
 
-    // REMOVE: findChanges(files) or findPartialChanges(files)
-    public List<Change> changes(SortedMap<String, String> files, boolean whole) throws OutputException {
-        return whole ? findChanges(files) : findPartialChanges(files);
-    }
-
     private List<Change> findWrites(SortedMap<String, String> files, Manifest previous) throws OutputException {
         var changes = new ArrayList<Change>();
         for (Map.Entry<String, String> file : files.entrySet()) {

@@ -1,7 +1,6 @@
 package io.stretchc.platform.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -15,15 +14,10 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,54 +83,6 @@ public final class JsonResult {
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a result cannot be written as JSON", e);
         }
-    }
-
-    // REMOVE: document(record)
-    public static String text(@Nullable Object... fields) {
-        return lines(fields("format", 1, "", fields(fields)));
-    }
-
-    // REMOVE: a record
-    public static Map<String, @Nullable Object> fields(@Nullable Object... fields) {
-        var object = new LinkedHashMap<String, @Nullable Object>();
-        for (int i = 0; i < fields.length; i += 2) {
-            String key = String.valueOf(fields[i]);
-            if (!key.isEmpty()) {
-                object.put(key, fields[i + 1]);
-            } else if (fields[i + 1] instanceof Map<?, ?> more) {
-                more.forEach((k, v) -> object.put(word(k), v));
-            } else if (fields[i + 1] instanceof Record record) {
-                for (RecordComponent component : record.getClass().getRecordComponents()) {
-                    try {
-                        object.put(key(component), component.getAccessor().invoke(record));
-                    } catch (ReflectiveOperationException e) {
-                        throw new IllegalStateException(e);
-                    }
-                }
-            }
-        }
-        return object;
-    }
-
-    // REMOVE: stream().map(...).toList()
-    public static <T> List<?> all(Collection<T> things, Function<? super T, ?> becomes) {
-        return things.stream().map(becomes).toList();
-    }
-
-    // REMOVE: WireNames.of
-    public static String key(RecordComponent component) {
-        JsonProperty property = component.getAccessor().getAnnotation(JsonProperty.class);
-        return property != null ? property.value() : snake(component.getName());
-    }
-
-    // REMOVE: WireNames.kindOf
-    public static String kind(Class<?> record) {
-        return WireNames.kindOf(record);
-    }
-
-    // REMOVE
-    private static String snake(String name) {
-        return name.replaceAll("(?<=.)([A-Z])", "_$1").toLowerCase(Locale.ROOT);
     }
 
     /** Jackson leaves out a value that its inclusion filter is equal to. */

@@ -20,15 +20,6 @@ public record Violation(int step, SafetyRule law, @Nullable StreamId stream, Str
         return new Violation(index, law, stream, sentence);
     }
 
-    // REMOVE: use PlanVerifier.verify, which throws UnsafePlanException for a bug of the planner
-    public boolean byState() {
-        return switch (law) {
-            case WORKS, BEFORE, AFTER, RESTART, END -> true;
-            case HOLDER, SPLIT, UNIQUE -> step == 0;
-            default -> false;
-        };
-    }
-
     @Override
     public String toString() {
         return "step " + step + ", " + law + ": " + sentence;

@@ -19,7 +19,6 @@ import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Key;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -232,13 +231,6 @@ public sealed interface StreamAction extends Action {
             @JsonProperty("replicas") int awaitedReplicas,
             @JsonProperty("away") @Key(optional = true) int away)
             implements StreamAction {
-        // REMOVE: ReplicationTimeout.SLOWEST_BYTES_PER_SECOND
-        public static final long SLOWEST_BYTES_PER_SECOND = ReplicationTimeout.SLOWEST_BYTES_PER_SECOND;
-
-        // REMOVE: ReplicationTimeout.forStreamSize
-        public static Duration limit(long bytes) {
-            return ReplicationTimeout.forStreamSize(bytes);
-        }
 
         @Override
         public String title() {
