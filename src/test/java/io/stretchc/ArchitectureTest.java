@@ -1,5 +1,7 @@
 package io.stretchc;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.recovery.plan.Planner;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -27,7 +29,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
-import java.io.IOException;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf; import java.io.IOException; import java.lang.invoke.MethodHandle;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -54,7 +56,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The one-way packages: values in and values out in the core, the world only in the shell around it. */
+/** Enforces the module layout of {@code architecture.md}, and that the core consists of pure functions. */
 class ArchitectureTest {
     private static final String ROOT = "io.stretchc";
 
@@ -65,8 +67,7 @@ class ArchitectureTest {
     private static final List<String> CORE = List.of(
             "platform.hash",
             "platform.json",
-            "platform.template",
-            "language.diag",
+            "platform.template", "platform.text", "language.diag",
             "language.topology",
             "language.syntax",
             "language.schema",
@@ -76,8 +77,7 @@ class ArchitectureTest {
             "compiler.check",
             "compiler.compile",
             "compiler.conf",
-            "compiler.imported",
-            "cluster.snapshot",
+            "importer", "cluster.snapshot", "cluster.safety",
             "cluster.status",
             "lab.ledger",
             "backups.manifest",
@@ -85,27 +85,26 @@ class ArchitectureTest {
             "recovery.plan",
             "recovery.journal",
             "recovery.simulate",
-            "change.diff",
-            "change.stop",
+            "change.diff", "change.plan", "change.stop",
             "change.survival",
             "drill.random",
-            "rehearsal.report",
+            "drill.report", "drill.render", "lab.render",
             "render");
 
-    private static final String PAGE = page();
+    private static final String ARCHITECTURE_PAGE = readArchitecturePage();
 
-    /** The arrows of the picture on the architecture page: which rooms each room uses. */
+    /** The arrows of the diagram in {@code architecture.md}: the modules that each module uses directly. */
     private static final SortedMap<String, SortedSet<String>> ARROWS = arrows();
 
     @Test
-    void theRulesSeeTheProgramAndNotItsTests() {
+    void importedClassesAreTheMainClassesOnly() {
         assertThat(CLASSES)
                 .hasSizeGreaterThan(100)
                 .noneMatch(c -> c.getSimpleName().endsWith("Test"));
     }
 
     @Test
-    void thePictureHasEveryRoomAndTheTableEveryPackage() {
+    void architecturePageListsEveryModuleAndPackage() {
         var packages = new TreeMap<String, SortedSet<String>>();
         CLASSES.forEach(c -> {
             String[] parts = c.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
@@ -113,51 +112,114 @@ class ArchitectureTest {
         });
 
         assertThat(ARROWS.keySet()).isEqualTo(packages.keySet());
-        packages.forEach((room, inside) -> assertThat(PAGE.lines().filter(l -> l.startsWith("| `" + room + "` |")))
-                .as("rows about %s", room)
+        packages.forEach((module, inside) -> assertThat(ARCHITECTURE_PAGE.lines().filter(l -> l.startsWith("| `" + module + "` |")))
+                .as("rows about %s", module)
                 .singleElement(STRING)
                 .satisfies(row -> assertThat(inside).allMatch(p -> row.contains("`" + p + "`"))));
     }
 
     @Test
-    void roomsAreFreeOfCycles() {
+    void modulesAreFreeOfCycles() {
         slices().matching(ROOT + ".(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
+    /** The public API puts the plan model and {@link Planner} into one package, so the planner's own edges are exempt. */
     @Test
     void packagesAreFreeOfCycles() {
-        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES);
+        slices().matching(ROOT + ".(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(belongToAnyOf(Planner.class), resideInAPackage(in("recovery.plan")))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheCommandLineAndTheirOwnUseCasesDependOnLabAndDrill() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(in("cli"), in("lab"), in("drill"), in("application.lab"), in("application.drill"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(in("lab"), in("drill"), in("application.lab"), in("application.drill"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void scenarioPlannersAreReachedOnlyThroughThePlanningPackages() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(in("recovery.plan"), in("change"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        in("recovery.plan.builder"),
+                        in("recovery.plan.context"),
+                        in("recovery.plan.failover"),
+                        in("recovery.plan.failback"),
+                        in("recovery.plan.change"),
+                        in("recovery.plan.maintenance"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void reflectionIsUsedOnlyToMapStoredRecords() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(in("codec"), in("platform.json"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("java.lang.reflect..")
+                .check(CLASSES);
+        noClasses().should().dependOnClassesThat().belongToAnyOf(MethodHandle.class).check(CLASSES);
+    }
+
+    /** Jackson would fall back to the Java name of an enum constant. The mapper itself rejects unnamed components. */
+    @Test
+    void everyEnumOfASerializedRecordHasWireNames() {
+        List<JavaClass> serializedEnums = CLASSES.stream()
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.isAnnotatedWith(JsonProperty.class))
+                .flatMap(field -> field.getAllInvolvedRawTypes().stream())
+                .filter(JavaClass::isEnum)
+                .distinct()
+                .toList();
+
+        assertThat(serializedEnums).isNotEmpty();
+        assertThat(serializedEnums.stream()
+                        .flatMap(type -> type.getEnumConstants().stream().map(constant -> type.getField(constant.name())))
+                        .filter(constant -> !constant.isAnnotatedWith(JsonProperty.class)))
+                .isEmpty();
     }
 
     @ParameterizedTest
-    @MethodSource("rooms")
-    void eachRoomUsesTheRoomsThatItsArrowsLeadTo(String room) {
+    @MethodSource("modules")
+    void moduleDependenciesMatchTheDiagram(String module) {
         var used = new TreeSet<String>();
         CLASSES.stream()
-                .filter(c -> room(c.getPackageName()).equals(room))
+                .filter(c -> moduleOf(c.getPackageName()).equals(module))
                 .flatMap(c -> c.getDirectDependenciesFromSelf().stream())
                 .map(d -> d.getTargetClass().getPackageName())
                 .filter(p -> p.startsWith(ROOT + "."))
-                .map(ArchitectureTest::room)
-                .filter(r -> !r.equals(room))
+                .map(ArchitectureTest::moduleOf)
+                .filter(r -> !r.equals(module))
                 .forEach(used::add);
 
-        assertThat(reached(room)).containsAll(used);
-        assertThat(used).containsAll(ARROWS.get(room));
+        assertThat(reachableFrom(module)).containsAll(used);
+        assertThat(used).containsAll(ARROWS.get(module));
     }
 
     @ParameterizedTest
-    @MethodSource("rooms")
-    void noArrowLeadsWhereOthersLead(String room) {
-        for (String arrow : ARROWS.get(room)) {
-            assertThat(ARROWS.get(room))
-                    .as("arrows beside %s --> %s", room, arrow)
-                    .noneMatch(other -> reached(other).contains(arrow));
+    @MethodSource("modules")
+    void diagramHasNoRedundantArrow(String module) {
+        for (String arrow : ARROWS.get(module)) {
+            assertThat(ARROWS.get(module))
+                    .as("arrows beside %s --> %s", module, arrow)
+                    .noneMatch(other -> reachableFrom(other).contains(arrow));
         }
     }
 
     @Test
-    void theCoreUsesTheCoreOnly() {
+    void coreDependsOnlyOnTheCore() {
         DescribedPredicate<JavaClass> shell = describe(
                 "a package of this program outside the core",
                 c -> c.getPackageName().startsWith(ROOT + ".")
@@ -172,9 +234,9 @@ class ArchitectureTest {
     }
 
     @Test
-    void theCoreKnowsNoFilesNetworkThreadsOrConsole() {
-        DescribedPredicate<JavaClass> world = describe(
-                "files, network, threads, NATS, picocli or a log",
+    void coreUsesNoFilesNetworkThreadsOrLogging() {
+        DescribedPredicate<JavaClass> impure = describe(
+                "files, network, threads, NATS, picocli or a logger",
                 c -> List.of(
                                         "java.io",
                                         "java.nio.file",
@@ -187,11 +249,11 @@ class ArchitectureTest {
                                 .anyMatch(p -> (c.getPackageName() + ".").startsWith(p + "."))
                         && !c.isEquivalentTo(StringReader.class)
                         && !c.isEquivalentTo(StringWriter.class)
-                        // from which the packaged texts are read; it opens nothing itself
+                        // Packaged texts are read from an InputStream, which opens nothing itself.
                         && !c.isEquivalentTo(InputStream.class)
-                        // which reads a text, not an address
+                        // URLDecoder only converts strings.
                         && !c.isEquivalentTo(URLDecoder.class)
-                        // which writers of texts declare, too
+                        // Writers of strings declare these exceptions too.
                         && !c.isEquivalentTo(IOException.class)
                         && !c.isEquivalentTo(UncheckedIOException.class));
 
@@ -199,7 +261,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAnyPackage(core())
                 .should()
-                .dependOnClassesThat(world)
+                .dependOnClassesThat(impure)
                 .check(CLASSES);
     }
 
@@ -210,14 +272,9 @@ class ArchitectureTest {
         "com.networknt.., language.schema",
         "org.yaml.., language.syntax",
         "com.github.difflib.., render",
-        "java.net.http.., lab.binary",
-        "io.nats.., nats",
-        // The schema and values of YAML; files of Kubernetes and Docker; JSON of results and of the nats CLI; the
-        // manifest; what servers answer; snapshots.
-        "com.fasterxml.., platform.json language.schema compiler.imported compiler.compile compiler.files cluster.observe cluster.codec nats"
-                + " codec backups.codec rehearsal.codec recovery.codec recovery.run"
-    })
-    void aLibraryStaysInItsPackage(String library, String packages) {
+        "java.net.http.., binary",
+        "io.nats.., nats lab.nats" })
+    void libraryIsUsedOnlyInItsPackages(String library, String packages) {
         String[] homes = Arrays.stream(packages.split(" "))
                 .map(p -> ROOT + "." + p + "..")
                 .toArray(String[]::new);
@@ -239,8 +296,8 @@ class ArchitectureTest {
     }
 
     @ParameterizedTest
-    @MethodSource("onePlaces")
-    void whatThePlatformOffersIsDoneThereOnly(Class<?> place, List<String> targets) {
+    @MethodSource("platformFacilities")
+    void platformFacilityIsNotReimplementedElsewhere(Class<?> place, List<String> targets) {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(place)
@@ -252,7 +309,7 @@ class ArchitectureTest {
                 .anyMatch(access("", targets));
     }
 
-    private static Stream<Arguments> onePlaces() {
+    private static Stream<Arguments> platformFacilities() {
         return Stream.of(
                 Arguments.of(Sha256.class, List.of("java.security.MessageDigest.getInstance")),
                 Arguments.of(AtomicFile.class, List.of("java.nio.file.StandardCopyOption.ATOMIC_MOVE")),
@@ -272,10 +329,10 @@ class ArchitectureTest {
     }
 
     /**
-     * Asks for the kind of a step or condition, by {@code instanceof} or by class. A new kind would be forgotten there, so
-     * steps and conditions have methods that describe them.
+     * Matches a class that tests for one kind of action or condition, by {@code instanceof} or by class. Such a test
+     * silently misses a new kind, whereas a visitor or a method of the interface does not compile without it.
      */
-    private static final DescribedPredicate<JavaClass> ASKS_FOR_A_KIND = describe(
+    private static final DescribedPredicate<JavaClass> TESTS_FOR_A_KIND = describe(
             "a class that asks for the kind of a step or condition",
             c -> Stream.concat(
                             c.getInstanceofChecks().stream().map(InstanceofCheck::getRawType),
@@ -284,18 +341,18 @@ class ArchitectureTest {
                             .anyMatch(root -> t.isAssignableTo(root) && !t.isEquivalentTo(root))));
 
     @Test
-    void noClassAsksForTheKindOfAStepOrCondition() {
+    void noClassTestsForOneKindOfActionOrCondition() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(in("recovery.steps"))
-                .should(be(ASKS_FOR_A_KIND))
+                .should(be(TESTS_FOR_A_KIND))
                 .check(CLASSES);
     }
 
     @ParameterizedTest
     @ValueSource(classes = {AsksByInstanceof.class, AsksByClass.class, AsksForACondition.class})
-    void aClassThatAsksForAKindIsFound(Class<?> asks) {
-        assertThat(ASKS_FOR_A_KIND.test(new ClassFileImporter().importClass(asks)))
+    void kindRuleDetectsPlantedViolations(Class<?> asks) {
+        assertThat(TESTS_FOR_A_KIND.test(new ClassFileImporter().importClass(asks)))
                 .isTrue();
     }
 
@@ -318,7 +375,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheRoomOfReleasesComparesVersions() {
+    void onlyTheReleaseModuleComparesVersions() {
         DescribedPredicate<JavaAccess<?>> comparison = describe(
                 "a comparison of nats-server versions, or one made from numbers",
                 a -> a.getTargetOwner().isEquivalentTo(ServerVersion.class)
@@ -339,16 +396,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void nothingLogs() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("org.slf4j..", "java.util.logging..")
-                .check(CLASSES);
+    void loggingGoesThroughSlf4j() {
+        noClasses().should().dependOnClassesThat().resideInAPackage("java.util.logging..").check(CLASSES);
     }
 
     @Test
-    void theConsoleAndTheEndOfTheProcessAreForTheCommandLineOnly() {
+    void onlyTheCommandLineUsesConsoleEnvironmentAndExit() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(in("cli"))
@@ -369,12 +422,12 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** NATS connections wait with time limits of their own, and a drill measures real processes. */
+    /** NATS connections have timeouts of their own, and a drill measures real processes. */
     @Test
-    void theClockIsForTheCommandLineAndForConnectionsAndDrills() {
+    void onlyCommandLineConnectionsAndDrillsReadTheClock() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(in("cli"), in("nats"), in("application.rehearsal"))
+                .resideOutsideOfPackages(in("cli"), in("nats"), in("lab.nats"), in("application.drill"))
                 .should()
                 .accessTargetWhere(access(
                         "a clock",
@@ -395,10 +448,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void randomSourcesAreForTheOutermostRooms() {
+    void onlyOuterModulesUseRandomnessOrTheDefaultLocale() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(in("cli"), in("application"), in("nats"))
+                .resideOutsideOfPackages(in("cli"), in("application"), in("nats"), in("lab.nats"))
                 .should()
                 .accessTargetWhere(access(
                         "the default locale or a random source",
@@ -412,7 +465,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void whatReachesOutputHasAnOrder() {
+    void compilerAndRenderersUseOnlyOrderedCollections() {
         noClasses()
                 .that()
                 .resideInAnyPackage(in("compiler.resolve"), in("compiler.compile"), in("render"))
@@ -439,7 +492,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theTopologyIsMadeOfValues() {
+    void topologyModelConsistsOfValueTypes() {
         List<String> functions = List.of("Tag");
         DescribedPredicate<JavaClass> value = describe(
                 "a record, an enum, a sealed interface or one of " + functions,
@@ -458,12 +511,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void nothingStaticChanges() {
+    void everyStaticFieldIsFinal() {
         fields().that().areStatic().should().beFinal().check(CLASSES);
     }
 
     @Test
-    void nothingIsNullUnlessItSaysSo() {
+    void everyPackageIsNullMarked() {
         var packages = new TreeMap<String, JavaPackage>();
         CLASSES.forEach(c -> packages.put(c.getPackageName(), c.getPackage()));
 
@@ -471,7 +524,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void eachNameMeansOneThing() {
+    void topLevelClassNamesAreUnique() {
         var homes = new TreeMap<String, SortedSet<String>>();
         CLASSES.stream()
                 .filter(c -> c.isTopLevelClass() && !c.getSimpleName().equals("package-info"))
@@ -483,7 +536,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void namesSayWhatAThingIs() {
+    void classNamesHaveNoVagueSuffix() {
         noClasses()
                 .should()
                 .haveSimpleNameEndingWith("Util")
@@ -498,11 +551,11 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    private static List<String> rooms() {
+    private static List<String> modules() {
         return List.copyOf(ARROWS.keySet());
     }
 
-    private static String room(String javaPackage) {
+    private static String moduleOf(String javaPackage) {
         return javaPackage.substring(ROOT.length() + 1).split("\\.", -1)[0];
     }
 
@@ -514,16 +567,16 @@ class ArchitectureTest {
         return ROOT + "." + part + "..";
     }
 
-    private static SortedSet<String> reached(String room) {
+    private static SortedSet<String> reachableFrom(String module) {
         var reached = new TreeSet<String>();
-        for (String arrow : ARROWS.get(room)) {
+        for (String arrow : ARROWS.get(module)) {
             reached.add(arrow);
-            reached.addAll(reached(arrow));
+            reached.addAll(reachableFrom(arrow));
         }
         return reached;
     }
 
-    private static String page() {
+    private static String readArchitecturePage() {
         try {
             return Files.readString(Path.of("src/docs/architecture.md"));
         } catch (IOException e) {
@@ -533,7 +586,7 @@ class ArchitectureTest {
 
     private static SortedMap<String, SortedSet<String>> arrows() {
         var arrows = new TreeMap<String, SortedSet<String>>();
-        Matcher arrow = Pattern.compile("(?m)^ {4}([a-z]+) --> ([a-z]+)$").matcher(PAGE);
+        Matcher arrow = Pattern.compile("(?m)^ {4}([a-z]+) --> ([a-z]+)$").matcher(ARCHITECTURE_PAGE);
         while (arrow.find()) {
             arrows.computeIfAbsent(arrow.group(1), k -> new TreeSet<>()).add(arrow.group(2));
             arrows.computeIfAbsent(arrow.group(2), k -> new TreeSet<>());
@@ -541,7 +594,7 @@ class ArchitectureTest {
         return arrows;
     }
 
-    /** A call or field access by its full name, with or without its parameters. */
+    /** Matches a call or field access by its full name, with or without its parameters. */
     private static DescribedPredicate<JavaAccess<?>> access(String what, List<String> targets) {
         return describe(
                 what,
