@@ -1,8 +1,7 @@
 package io.stretchc;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.recovery.plan.Planner;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -11,6 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -23,17 +23,19 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.AtomicFile;
-import io.stretchc.platform.system.OnExit;
+import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf; import java.io.IOException; import java.lang.invoke.MethodHandle;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandle;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +69,9 @@ class ArchitectureTest {
     private static final List<String> CORE = List.of(
             "platform.hash",
             "platform.json",
-            "platform.template", "platform.text", "language.diag",
+            "platform.template",
+            "platform.text",
+            "language.diag",
             "language.topology",
             "language.syntax",
             "language.schema",
@@ -77,7 +81,9 @@ class ArchitectureTest {
             "compiler.check",
             "compiler.compile",
             "compiler.conf",
-            "importer", "cluster.snapshot", "cluster.safety",
+            "importer",
+            "cluster.snapshot",
+            "cluster.safety",
             "cluster.status",
             "lab.ledger",
             "backups.manifest",
@@ -85,10 +91,14 @@ class ArchitectureTest {
             "recovery.plan",
             "recovery.journal",
             "recovery.simulate",
-            "change.diff", "change.plan", "change.stop",
+            "change.diff",
+            "change.plan",
+            "change.stop",
             "change.survival",
             "drill.random",
-            "drill.report", "drill.render", "lab.render",
+            "drill.report",
+            "drill.render",
+            "lab.render",
             "render");
 
     private static final String ARCHITECTURE_PAGE = readArchitecturePage();
@@ -112,7 +122,8 @@ class ArchitectureTest {
         });
 
         assertThat(ARROWS.keySet()).isEqualTo(packages.keySet());
-        packages.forEach((module, inside) -> assertThat(ARCHITECTURE_PAGE.lines().filter(l -> l.startsWith("| `" + module + "` |")))
+        packages.forEach((module, inside) -> assertThat(
+                        ARCHITECTURE_PAGE.lines().filter(l -> l.startsWith("| `" + module + "` |")))
                 .as("rows about %s", module)
                 .singleElement(STRING)
                 .satisfies(row -> assertThat(inside).allMatch(p -> row.contains("`" + p + "`"))));
@@ -137,7 +148,8 @@ class ArchitectureTest {
     void onlyTheCommandLineAndTheirOwnUseCasesDependOnLabAndDrill() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(in("cli"), in("lab"), in("drill"), in("application.lab"), in("application.drill"))
+                .resideOutsideOfPackages(
+                        in("cli"), in("lab"), in("drill"), in("application.lab"), in("application.drill"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(in("lab"), in("drill"), in("application.lab"), in("application.drill"))
@@ -170,7 +182,11 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("java.lang.reflect..")
                 .check(CLASSES);
-        noClasses().should().dependOnClassesThat().belongToAnyOf(MethodHandle.class).check(CLASSES);
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(MethodHandle.class)
+                .check(CLASSES);
     }
 
     /** Jackson would fall back to the Java name of an enum constant. The mapper itself rejects unnamed components. */
@@ -186,7 +202,8 @@ class ArchitectureTest {
 
         assertThat(serializedEnums).isNotEmpty();
         assertThat(serializedEnums.stream()
-                        .flatMap(type -> type.getEnumConstants().stream().map(constant -> type.getField(constant.name())))
+                        .flatMap(type ->
+                                type.getEnumConstants().stream().map(constant -> type.getField(constant.name())))
                         .filter(constant -> !constant.isAnnotatedWith(JsonProperty.class)))
                 .isEmpty();
     }
@@ -273,7 +290,8 @@ class ArchitectureTest {
         "org.yaml.., language.syntax",
         "com.github.difflib.., render",
         "java.net.http.., binary",
-        "io.nats.., nats lab.nats" })
+        "io.nats.., nats lab.nats"
+    })
     void libraryIsUsedOnlyInItsPackages(String library, String packages) {
         String[] homes = Arrays.stream(packages.split(" "))
                 .map(p -> ROOT + "." + p + "..")
@@ -313,7 +331,7 @@ class ArchitectureTest {
         return Stream.of(
                 Arguments.of(Sha256.class, List.of("java.security.MessageDigest.getInstance")),
                 Arguments.of(AtomicFile.class, List.of("java.nio.file.StandardCopyOption.ATOMIC_MOVE")),
-                Arguments.of(OnExit.class, List.of("java.lang.Runtime.addShutdownHook")),
+                Arguments.of(ShutdownHook.class, List.of("java.lang.Runtime.addShutdownHook")),
                 Arguments.of(
                         Threads.class,
                         List.of(
@@ -370,7 +388,7 @@ class ArchitectureTest {
 
     static final class AsksForACondition {
         static boolean led(Condition condition) {
-            return condition instanceof MetaCondition.MetaLed;
+            return condition instanceof MetaCondition.MetaLeaderElected;
         }
     }
 
@@ -397,7 +415,11 @@ class ArchitectureTest {
 
     @Test
     void loggingGoesThroughSlf4j() {
-        noClasses().should().dependOnClassesThat().resideInAPackage("java.util.logging..").check(CLASSES);
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("java.util.logging..")
+                .check(CLASSES);
     }
 
     @Test
@@ -406,7 +428,7 @@ class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackage(in("cli"))
                 .and()
-                .doNotBelongToAnyOf(OnExit.class)
+                .doNotBelongToAnyOf(ShutdownHook.class)
                 .should()
                 .accessTargetWhere(access(
                         "the console, the environment or the end of the process",

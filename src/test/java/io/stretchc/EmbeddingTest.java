@@ -49,7 +49,7 @@ class EmbeddingTest {
                 .contains("STRETCH/servers/emea_1.conf");
 
         // Plan from a snapshot, and verify the plan in the simulator.
-        ClusterSnapshot seen = stored(LostSite.of("2.10.27").look());
+        ClusterSnapshot seen = stored(LostSite.of("2.10.27").snapshot());
         PlanResult result = Planner.plan(
                 new PlanInput(
                         topology,

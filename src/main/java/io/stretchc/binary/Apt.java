@@ -71,8 +71,8 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
                 List.of(path.require("dpkg-deb"), "--extract", file.toString(), root.toString()),
                 workDirectory,
                 LOOKUP_TIMEOUT);
-        if (!result.ok()) {
-            throw new BinarySourceException("dpkg-deb: " + result.reason());
+        if (!result.isSuccess()) {
+            throw new BinarySourceException("dpkg-deb: " + result.failureReason());
         }
         return root;
     }
@@ -94,8 +94,8 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
         }
         command.addAll(List.of(arguments));
         ProcessResult result = runner.run(command, workDirectory, timeout);
-        if (!result.ok()) {
-            throw new BinarySourceException(program + " " + arguments[0] + ": " + result.reason());
+        if (!result.isSuccess()) {
+            throw new BinarySourceException(program + " " + arguments[0] + ": " + result.failureReason());
         }
         return result;
     }

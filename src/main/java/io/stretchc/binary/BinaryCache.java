@@ -38,7 +38,7 @@ final class BinaryCache {
 
     /** Returns the cache that the environment names: {@code STRETCHC_CACHE}, otherwise the user's cache directory. */
     static BinaryCache of(Map<String, String> environment) throws BinaryException {
-        return Directories.named(environment, "STRETCHC_CACHE", "XDG_CACHE_HOME", ".cache")
+        return Directories.findOwn(environment, "STRETCHC_CACHE", "XDG_CACHE_HOME", ".cache")
                 .map(BinaryCache::new)
                 .orElseThrow(() -> new BinaryException(
                         "The cache of nats-server binaries has no directory: HOME is not set.",

@@ -22,7 +22,7 @@ public final class BinaryException extends StretchcException {
     }
 
     /** Returns the message as a single line. */
-    public String line() {
+    public String oneLine() {
         return getMessage().replace('\n', ' ');
     }
 }

@@ -1,8 +1,8 @@
 package io.stretchc.binary;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.platform.text.Messages;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ public final class BinaryFinder {
                     local.get().executable());
             return local.get();
         }
-        if (wanted.line()) {
+        if (wanted.anyPatch()) {
             throw new BinaryException(
                     "There is no nats-server " + wanted + ".x on this machine, and only a full version can be fetched.",
                     notes,
@@ -139,7 +139,7 @@ public final class BinaryFinder {
                 Path installed = cache.install(
                         version, Objects.requireNonNull(sources.get(source)).fetch(version, work.path), probe);
                 progress.accept("nats-server " + version + ": fetched from " + title + ", in "
-                        + Messages.seconds(
+                        + Messages.formatSeconds(
                                 Duration.between(start, clock.instant()).toNanos()));
                 LOG.debug("Installed nats-server {} at {}", version, installed);
                 return new ServerBinary(installed, version, Origin.CACHE);

@@ -1,6 +1,6 @@
 package io.stretchc.binary;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.io.FileNotFoundException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
@@ -23,12 +23,12 @@ final class FailureReason {
             return "there is no such file";
         }
         if (failure instanceof FileSystemException fileFailure && fileFailure.getReason() != null) {
-            return Messages.sentence(fileFailure.getReason());
+            return Messages.sanitizeSentence(fileFailure.getReason());
         }
         String message = failure.getMessage();
         if (message == null || message.isBlank()) {
             return failure.getCause() == null ? failure.getClass().getSimpleName() : of(failure.getCause());
         }
-        return Messages.sentence(message);
+        return Messages.sanitizeSentence(message);
     }
 }

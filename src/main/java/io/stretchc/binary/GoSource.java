@@ -43,14 +43,14 @@ record GoSource(Map<String, String> environment) implements BinarySource {
         var runner = new ProcessRunner(buildEnvironment);
         ProcessResult result =
                 runner.run(List.of(go, "install", "-trimpath", "-ldflags=-w", module), work, BUILD_TIMEOUT);
-        if (result.ok()) {
+        if (result.isSuccess()) {
             return bin.resolve("nats-server");
         }
         ProcessResult goEnv = runner.run(List.of(go, "env", "GOVERSION"), work, QUERY_TIMEOUT);
         Optional<int[]> installed = parseGoVersion(goEnv.out());
         ProcessResult goMod = runner.run(List.of(go, "list", "-m", "-f", "{{.GoMod}}", module), work, QUERY_TIMEOUT);
         Optional<int[]> needed =
-                goMod.ok() ? parseGoVersion(readOrEmpty(goMod.out().strip())) : Optional.empty();
+                goMod.isSuccess() ? parseGoVersion(readOrEmpty(goMod.out().strip())) : Optional.empty();
         if (installed.isPresent() && needed.isPresent() && Arrays.compare(installed.get(), needed.get()) < 0) {
             String toolchain = formatGoVersion(needed.get());
             throw new BinarySourceException(
@@ -58,7 +58,7 @@ record GoSource(Map<String, String> environment) implements BinarySource {
                             + ". Install a newer Go, or let Go download it: GOTOOLCHAIN=go" + toolchain
                             + " stretchc lab fetch " + version + " --from go");
         }
-        throw new BinarySourceException(result.reason());
+        throw new BinarySourceException(result.failureReason());
     }
 
     /** Reads a file that only serves to explain a failure; empty if it cannot be read. */

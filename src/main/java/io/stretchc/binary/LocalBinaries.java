@@ -1,7 +1,7 @@
 package io.stretchc.binary;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
 
     private static BinaryException unusableNamedBinary(Path file, String problem) {
         return new BinaryException(
-                "The nats-server binary " + Messages.of(file) + ", named by " + VARIABLE + ", cannot be used: "
+                "The nats-server binary " + Messages.quote(file) + ", named by " + VARIABLE + ", cannot be used: "
                         + problem + ".",
                 List.of(),
                 "Name an executable nats-server of a released version, or leave it out.");

@@ -1,9 +1,9 @@
 package io.stretchc.binary;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +37,7 @@ record VersionProbe(ProcessRunner runner, Duration timeout) {
         ProcessResult result =
                 runner.run(List.of(executable.toAbsolutePath().toString(), "--version"), directory, timeout);
         Matcher output = VERSION_OUTPUT.matcher(result.out());
-        if (result.ok() && output.matches()) {
+        if (result.isSuccess() && output.matches()) {
             Optional<ServerVersion> version = ServerVersion.parse(output.group(1));
             if (version.isPresent()) {
                 return new Result(version.get(), "");
@@ -45,10 +45,10 @@ record VersionProbe(ProcessRunner runner, Duration timeout) {
         }
         return new Result(
                 null,
-                result.ok()
+                result.isSuccess()
                         ? "it does not answer --version as a nats-server release does: "
-                                + Messages.of(result.out().strip())
-                        : "it does not answer --version: " + result.reason());
+                                + Messages.quote(result.out().strip())
+                        : "it does not answer --version: " + result.failureReason());
     }
 
     /** Returns why a file cannot be run; an empty string if it can. */

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
  * Only an exact version can be fetched, because no source can name the newest patch without the network.
  *
  * @param lowest the exact version, or patch 0 of the minor version
- * @param line whether any patch of the minor version is accepted
+ * @param anyPatch whether any patch of the minor version is accepted
  */
-public record WantedVersion(ServerVersion lowest, boolean line) {
+public record WantedVersion(ServerVersion lowest, boolean anyPatch) {
     private static final Pattern MINOR_VERSION = Pattern.compile("v?\\d+\\.\\d+");
 
     public static WantedVersion exactly(ServerVersion version) {
@@ -25,11 +25,13 @@ public record WantedVersion(ServerVersion lowest, boolean line) {
     }
 
     public boolean matches(ServerVersion version) {
-        return line ? version.major() == lowest.major() && version.minor() == lowest.minor() : version.equals(lowest);
+        return anyPatch
+                ? version.major() == lowest.major() && version.minor() == lowest.minor()
+                : version.equals(lowest);
     }
 
     @Override
     public String toString() {
-        return line ? lowest.major() + "." + lowest.minor() : lowest.toString();
+        return anyPatch ? lowest.major() + "." + lowest.minor() : lowest.toString();
     }
 }

@@ -50,9 +50,9 @@ abstract class AbstractCommand implements Callable<Integer> {
         } catch (UsageException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         } catch (StretchcException e) {
-            return console.end(ExitCode.of(e), e.getMessage());
+            return console.fail(ExitCode.of(e), e.getMessage());
         } catch (CommandExitException e) {
-            return e.getMessage() == null ? e.exit() : console.end(e.exit(), e.getMessage());
+            return e.getMessage() == null ? e.exit() : console.fail(e.exit(), e.getMessage());
         }
     }
 

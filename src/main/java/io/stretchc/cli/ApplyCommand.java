@@ -3,8 +3,8 @@ package io.stretchc.cli;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.plan.ConfigChangePlanner;
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.ConfigChangeGoal;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
@@ -12,8 +12,8 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.resolve.FailureScope;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
@@ -181,7 +181,7 @@ final class ApplyCommand extends AbstractCommand {
         if (pauseAfter != null
                 && plan.steps().stream().noneMatch(step -> step.id().text().equals(pauseAfter))) {
             throw new UsageException(
-                    "The plan has no step " + Messages.of(pauseAfter) + "; `stretchc show` lists them.");
+                    "The plan has no step " + Messages.quote(pauseAfter) + "; `stretchc show` lists them.");
         }
         return new ApplyRun(console, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(console)).run();
     }
@@ -195,9 +195,9 @@ final class ApplyCommand extends AbstractCommand {
                 /* detailedExitCode= */ true,
                 /* isAppliedNext= */ true,
                 connectionOptions.connection());
-        return new PlanMaking(console, request)
-                .due(
-                        ConfigChangePlanner.withDefaults(console),
+        return new PlanCreator(console, request)
+                .createRecommendedPlan(
+                        ConfigChangeGoal.withDefaults(console),
                         new RecommendationPresenter.Answers(attestedSites, List.of()),
                         null,
                         backupsDirectory);
@@ -210,7 +210,7 @@ final class ApplyCommand extends AbstractCommand {
                 approvedId,
                 yes,
                 attestedSites.stream()
-                        .map(site -> FailureScope.named(List.of(site)))
+                        .map(site -> FailureScope.encode(List.of(site)))
                         .toList(),
                 reason,
                 copiesMade,

@@ -5,19 +5,19 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.check.DerivedStandbys;
-import io.stretchc.compiler.check.RecoveryReserves;
+import io.stretchc.compiler.check.StandbyCoverage;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.ReserveFactory;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.compiler.resolve.StandbyFactory;
+import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,15 +64,15 @@ final class ArbiterCommand extends AbstractCommand {
             List<String> names =
                     topology.source().sites().stream().map(s -> s.name().text()).toList();
             if (!names.contains(site)) {
-                String hint = Nearest.question(site, names);
-                return console.end(
+                String hint = NameSuggester.didYouMean(site, names);
+                return console.fail(
                         ExitCode.USAGE,
-                        "the topology has no site " + Messages.of(site) + "; it has " + Messages.all(names) + "."
-                                + hint);
+                        "the topology has no site " + Messages.quote(site) + "; it has " + Messages.quoteAll(names)
+                                + "." + hint);
             }
             Optional<String> refusal = loaded.checked().failed() ? Optional.empty() : findRefusal(topology);
             if (refusal.isPresent()) {
-                return console.end(ExitCode.REFUSED, refusal.get());
+                return console.fail(ExitCode.REFUSED, refusal.get());
             }
         }
         var compiler = new ConfigCompiler(Resources.templates());
@@ -85,7 +85,7 @@ final class ArbiterCommand extends AbstractCommand {
 
     private List<ConfigFile> compileFiles(ConfigCompiler compiler, ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
-        ClusterModel withStandbys = cluster.withReserves(chooseStandbys(topology));
+        ClusterModel withStandbys = cluster.withStandbys(chooseStandbys(topology));
         var files = new ArrayList<>(compiler.servers(withStandbys, s -> s.role() != Role.SERVER));
         files.add(compiler.accounts(cluster));
         return files;
@@ -95,13 +95,13 @@ final class ArbiterCommand extends AbstractCommand {
     private List<ServerModel> chooseStandbys(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
         Site hostSite = topology.source().site(new SiteName(site)).orElseThrow();
-        var factory = new ReserveFactory(cluster, hostSite);
+        var factory = new StandbyFactory(cluster, hostSite);
         if (count != null) {
             return factory.arbiters(count);
         }
         ServerVersion version = Objects.requireNonNull(cluster.version());
         List<ServerModel> existing = Stream.concat(
-                        cluster.reserves().stream(), new DerivedStandbys(topology, version).all().stream())
+                        cluster.standbys().stream(), new DerivedStandbys(topology, version).all().stream())
                 .filter(r -> r.role() != Role.REPLACEMENT && hostSite.name().equals(r.site()))
                 .toList();
         if (!existing.isEmpty()) {
@@ -109,15 +109,15 @@ final class ArbiterCommand extends AbstractCommand {
         }
         // A failover would use the standbys of another site, but the operator asked for this one.
         Technique technique = Technique.bestOn(version);
-        List<RecoveryReserves> losses = topology.source().sites().stream()
+        List<StandbyCoverage> losses = topology.source().sites().stream()
                 .filter(other -> !other.equals(hostSite))
-                .map(other -> RecoveryReserves.against(cluster, other.name(), version))
-                .filter(RecoveryReserves::stopped)
+                .map(other -> StandbyCoverage.forLossOf(cluster, other.name(), version))
+                .filter(StandbyCoverage::needsQuorumRecovery)
                 .toList();
         return switch (technique) {
             case ARBITER, NEW_SERVERS ->
                 factory.arbiters(losses.stream()
-                        .mapToInt(l -> l.further(technique))
+                        .mapToInt(l -> l.serversNeeded(technique))
                         .max()
                         .orElse(0));
             case STAND_INS ->
@@ -131,7 +131,7 @@ final class ArbiterCommand extends AbstractCommand {
         if (topology.backbone().servers().isEmpty()) {
             return Optional.of("the topology has no servers yet, so no arbiter is needed.");
         }
-        if (topology.backbone().lone()) {
+        if (topology.backbone().isStandalone()) {
             return Optional.of("the cluster is a single server, which has no meta group, so that an arbiter has"
                     + " nothing to vote in. Add servers, or declare the arbiter in the topology.");
         }

@@ -9,8 +9,8 @@ import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.nats.Logins;
 import io.stretchc.render.BackupView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +86,7 @@ final class BackupCommand extends AbstractCommand {
                     + " at most: that many megabytes are held in memory.");
         }
         ResolvedTopology topology = readOptionalTopology(console, topologyFile);
-        Logins logins = connectionOptions.connection().logins(console, topology);
+        ClusterConnectionSettings logins = connectionOptions.connection().findLogins(console, topology);
         ClusterSnapshot snapshot;
         try (var live = LiveCluster.connect(console.clock(), logins)) {
             snapshot = live.observe(LiveCluster.expected(topology));
@@ -94,9 +94,9 @@ final class BackupCommand extends AbstractCommand {
         try (var connections = new LiveAccounts(logins)) {
             var run = new BackupRun(
                     console, backupDirectory, parallelism, chunkKilobytes * 1024, windowMegabytes * 1024 * 1024);
-            BackupView view = run.take(snapshot, connections, accounts, streams);
-            format.print(console, view::json, screen -> view.text());
-            return view.complete() ? ExitCode.OK : ExitCode.DIFFERENT;
+            BackupView view = run.backUp(snapshot, connections, accounts, streams);
+            format.print(console, view::renderJson, screen -> view.renderText());
+            return view.isComplete() ? ExitCode.OK : ExitCode.DIFFERENT;
         }
     }
 }

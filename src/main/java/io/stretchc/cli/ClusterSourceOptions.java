@@ -9,7 +9,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CensusText;
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.nats.CredentialsException;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ final class ClusterSourceOptions {
 
     /** Formats the topology file and the connection options for a suggested command to the same cluster. */
     String clusterArguments(String file) {
-        return ShownWord.of(file) + connectionOptions.connection().typed();
+        return DisplayedArgument.quote(file) + connectionOptions.connection().toArguments();
     }
 
     boolean isLive() {
@@ -54,7 +54,7 @@ final class ClusterSourceOptions {
 
     /** Observes the cluster, or reads the snapshot. */
     ClusterSnapshot observe(Console console, LiveSource live) throws QueryFault, CredentialsException {
-        return snapshotFile == null ? live.look() : SnapshotFile.read(snapshotFile, console);
+        return snapshotFile == null ? live.observe() : SnapshotFile.read(snapshotFile, console);
     }
 
     /** Observes every partition of a live cluster, for commands that report a split-brain instead of refusing. */
@@ -67,11 +67,11 @@ final class ClusterSourceOptions {
      * other clusters were seen.
      */
     static boolean reportOtherClusters(Console console, Census census) {
-        if (census.twoClusters()) {
-            CensusText.of(census).forEach(console::say);
-        } else if (!census.connected().isEmpty()) {
-            console.say(census.neighbours());
+        if (census.hasForeignClusters()) {
+            CensusText.describe(census).forEach(console::say);
+        } else if (!census.connectedClusters().isEmpty()) {
+            console.say(census.describeConnectedClusters());
         }
-        return census.twoClusters();
+        return census.hasForeignClusters();
     }
 }

@@ -61,7 +61,7 @@ final class CompileCommand extends AbstractCommand {
     ExitCode run(Console console) {
         List<String> files = topologyFiles.isEmpty() ? findDefaultTopologies() : topologyFiles;
         if (files.isEmpty()) {
-            return console.end(ExitCode.USAGE, "no topology was given, and topologies/ contains none.");
+            return console.fail(ExitCode.USAGE, "no topology was given, and topologies/ contains none.");
         }
         var compiler = new ConfigCompiler(Resources.templates());
         var writer = new OutputWriter(console, outputOptions);
@@ -83,7 +83,7 @@ final class CompileCommand extends AbstractCommand {
     }
 
     private static List<ConfigFile> compileAll(ResolvedTopology topology, ConfigCompiler compiler) {
-        return Stream.concat(compiler.compile(topology).stream(), RecoveryPreviews.files(topology).stream())
+        return Stream.concat(compiler.compile(topology).stream(), RecoveryPreviews.renderFiles(topology).stream())
                 .toList();
     }
 
@@ -98,7 +98,7 @@ final class CompileCommand extends AbstractCommand {
         for (ClusterModel cluster : topology.clusters()) {
             HelmValues.Values values = HelmValues.of(cluster, compiler);
             files.addAll(values.files());
-            impossible.addAll(values.impossible());
+            impossible.addAll(values.obstacles());
         }
         return files;
     }

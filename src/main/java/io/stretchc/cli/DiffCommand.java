@@ -78,14 +78,14 @@ final class DiffCommand extends AbstractCommand {
                         MarkdownDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, GitFile.toWorkingTreePath(newFile));
                     case json -> JsonDiff.render(diff);
                 });
-        return usesExitCode && diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
+        return usesExitCode && diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
     private TopologyDiff compare(Console console) throws ConfException {
         if (oldFile.endsWith(".json")) {
             return compareWithSnapshot(console);
         }
-        if (ConfFiles.named(oldFile)) {
+        if (ConfFiles.namesConfigurations(oldFile)) {
             ResolvedTopology after = TopologyLoader.read(console, newFile, null);
             return Comparisons.of(console)
                     .of(ConfFiles.read(List.of(oldFile), after.backbone().name(), console), after);

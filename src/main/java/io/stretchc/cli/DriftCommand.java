@@ -1,7 +1,7 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.plan.ConfigChangePlanner;
+import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
@@ -15,11 +15,11 @@ import io.stretchc.cluster.status.CensusText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import io.stretchc.render.DiffBaseline;
 import io.stretchc.render.JsonDiff;
 import io.stretchc.render.MarkdownDiff;
@@ -60,12 +60,12 @@ final class DriftCommand extends AbstractCommand {
 
     private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
         if (!snapshot.unheard().isEmpty()) {
-            throw QueryFault.lost(CensusText.unheard(snapshot.unheard())
+            throw QueryFault.lost(CensusText.describePartiallyObserved(snapshot.unheard())
                     + " So it is unknown what differs. Look again, best on a machine near the servers.");
         }
-        LiveTopology current = declared.adopting(snapshot);
+        LiveTopology current = declared.withCurrentNames(snapshot);
         ResolvedTopology desired = current.topology();
-        ResolvedTopology labTopology = ConfigChangePlanner.ofLab(console, declared);
+        ResolvedTopology labTopology = ConfigChangeGoal.readAppliedTopology(console, declared);
         ResolvedTopology applied = labTopology == null
                 ? null
                 : ReplacementResolver.of(labTopology, snapshot).topology();
@@ -77,7 +77,7 @@ final class DriftCommand extends AbstractCommand {
                         desired,
                         declared.declaredVersion(),
                         SiteLossTables.ofObserved(desired, snapshot))
-                .without(unreachable);
+                .withoutUnreachable(unreachable);
         console.print(
                 switch (format) {
                     case text -> TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, console.screen());
@@ -87,21 +87,21 @@ final class DriftCommand extends AbstractCommand {
 
         String clusterArguments = source.clusterArguments(topologyFile);
         if (!unreachable.isEmpty()) {
-            console.say("What to do about " + Messages.all(unreachable) + ": stretchc status " + clusterArguments);
+            console.say("What to do about " + Messages.quoteAll(unreachable) + ": stretchc status " + clusterArguments);
             return ExitCode.DIFFERENT;
         }
         Optional<String> advice = current.findFailbackAdvice(snapshot, clusterArguments)
-                .or(() -> declared.release(snapshot, clusterArguments));
+                .or(() -> declared.findVersionAdvice(snapshot, clusterArguments));
         if (advice.isPresent()) {
             console.say(advice.get());
-        } else if (diff.different() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
+        } else if (diff.hasDifferences() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
             console.say("To change the cluster to the topology: stretchc plan " + clusterArguments);
         }
-        return diff.different() ? ExitCode.DIFFERENT : ExitCode.OK;
+        return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
     private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot snapshot) {
-        ServerVersion version = snapshot.release().orElseGet(KnownReleases::newest);
+        ServerVersion version = snapshot.release().orElseGet(KnownVersions::newest);
         return diff.servers().stream().noneMatch(s -> s.effect() == ServerChange.Effect.IMPOSSIBLE)
                 && diff.streams().stream()
                         .flatMap(stream -> stream.settings().stream())

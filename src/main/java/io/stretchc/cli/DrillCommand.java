@@ -91,8 +91,8 @@ final class DrillCommand extends AbstractCommand {
 
     private static ExitCode exitCodeOf(DrillReport report) {
         return switch (report.outcome()) {
-            case PASSED, REFUSED_AS_IT_MUST -> ExitCode.OK;
-            case BROKEN -> ExitCode.DIFFERENT;
+            case PASSED, REFUSED_AS_EXPECTED -> ExitCode.OK;
+            case GUARANTEE_VIOLATED -> ExitCode.DIFFERENT;
             case STOPPED -> ExitCode.STOPPED;
         };
     }

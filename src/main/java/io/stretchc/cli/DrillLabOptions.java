@@ -27,7 +27,7 @@ final class DrillLabOptions {
     /** Prints the results of several drills, and returns the exit code for them. */
     ExitCode printReports(Console console, List<DrillReport> reports) {
         format.print(console, () -> DrillView.json(reports), s -> DrillText.table(reports, s));
-        return reports.stream().allMatch(r -> r.outcome().good()) ? ExitCode.OK : ExitCode.DIFFERENT;
+        return reports.stream().allMatch(r -> r.outcome().isSuccess()) ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
     DrillRequest toRequest(@Nullable String newTopologyFile, @Nullable String lostSite, boolean killApply, int rate)

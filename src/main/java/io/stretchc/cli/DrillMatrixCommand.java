@@ -78,7 +78,7 @@ final class DrillMatrixCommand extends AbstractCommand {
             Files.writeString(reportDirectory.resolve("junit.xml"), DrillJunit.render(reports), StandardCharsets.UTF_8);
             Files.writeString(reportDirectory.resolve("drills.json"), DrillView.json(reports), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw CommandExitException.unwritten(reportDirectory, e);
+            throw CommandExitException.cannotWrite(reportDirectory, e);
         }
         return options.labOptions.printReports(console, reports);
     }

@@ -4,7 +4,7 @@ import io.stretchc.application.drill.DrillRequest;
 import io.stretchc.application.drill.DrillScenario;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -52,8 +52,8 @@ final class DrillOptions {
      * @param versions the versions that the servers start with
      */
     void checkUsage(List<DrillScenario> scenarios, List<ServerVersion> versions) {
-        if (scenarios.contains(DrillScenario.upgrade) && versions.contains(KnownReleases.newest())) {
-            throw new UsageException("--scenario upgrade upgrades the servers to " + KnownReleases.newest()
+        if (scenarios.contains(DrillScenario.upgrade) && versions.contains(KnownVersions.newest())) {
+            throw new UsageException("--scenario upgrade upgrades the servers to " + KnownVersions.newest()
                     + ", so they must start with an older release.");
         }
         if (scenarios.contains(DrillScenario.converge) != (newTopologyFile != null)) {

@@ -66,7 +66,7 @@ final class DrillRandomCommand extends AbstractCommand {
         OptionChecks.requireInRange("--nights", drillCount, 1, 10_000);
         List<DrillReport> reports = new DrillRun(
                         console, Main.asProgram(), labOptions.toRandomRequest(), topologyFile, version)
-                .nights(firstSeed, drillCount, reportDirectory);
+                .runRandom(firstSeed, drillCount, reportDirectory);
         return labOptions.printReports(console, reports);
     }
 }

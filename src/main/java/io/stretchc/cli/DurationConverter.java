@@ -1,7 +1,7 @@
 package io.stretchc.cli;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Age;
+import io.stretchc.platform.text.Messages;
 import java.math.BigDecimal;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
@@ -15,9 +15,9 @@ final class DurationConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
         return Age.parse(value)
-                .filter(age -> !age.none() && age.nanoseconds().compareTo(MAX_NANOS) <= 0)
+                .filter(age -> !age.isZero() && age.nanoseconds().compareTo(MAX_NANOS) <= 0)
                 .map(age -> Duration.ofNanos(age.nanoseconds().longValue()))
                 .orElseThrow(() -> new TypeConversionException(
-                        Messages.of(value) + " is not a duration such as 30s or 5m, at most 7d"));
+                        Messages.quote(value) + " is not a duration such as 30s or 5m, at most 7d"));
     }
 }

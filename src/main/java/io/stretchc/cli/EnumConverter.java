@@ -2,7 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.drill.DrillScenario;
 import io.stretchc.binary.SourceName;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Technique;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -27,7 +27,7 @@ abstract class EnumConverter<T extends Enum<T>> implements ITypeConverter<T> {
                 return value;
             }
         }
-        throw new TypeConversionException(Messages.of(argument) + " is not one of "
+        throw new TypeConversionException(Messages.quote(argument) + " is not one of "
                 + values.stream().map(T::toString).collect(Collectors.joining(", ")));
     }
 

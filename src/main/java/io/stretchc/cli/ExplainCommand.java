@@ -5,10 +5,10 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.schema.TopologyKey;
-import io.stretchc.render.Explanation;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.render.ExplainPages;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -49,9 +49,9 @@ final class ExplainCommand extends AbstractCommand {
     ExitCode run(Console console) {
         if (listsVersions) {
             if (term != null) {
-                return console.end(ExitCode.USAGE, "--versions takes no code.");
+                return console.fail(ExitCode.USAGE, "--versions takes no code.");
             }
-            console.print(Explanation.ofReleases(console.screen()));
+            console.print(ExplainPages.renderVersions(console.screen()));
             return ExitCode.OK;
         }
         if (term == null) {
@@ -65,16 +65,16 @@ final class ExplainCommand extends AbstractCommand {
         }
         String wanted = term.toUpperCase(Locale.ROOT);
         if (codes().anyMatch(wanted::equals)) {
-            console.print(console.screen().page(Resources.explained(wanted)));
+            console.print(console.screen().reflowPage(Resources.explained(wanted)));
             return ExitCode.OK;
         }
         if (!wanted.matches("[A-Z]{2}\\d+")) {
             return explainKey(console, term);
         }
-        String hint = Nearest.question(wanted, codes().toList());
-        return console.end(
+        String hint = NameSuggester.didYouMean(wanted, codes().toList());
+        return console.fail(
                 ExitCode.USAGE,
-                "there is no code " + Messages.of(term) + "." + hint + " `stretchc explain` lists all codes.");
+                "there is no code " + Messages.quote(term) + "." + hint + " `stretchc explain` lists all codes.");
     }
 
     private static ExitCode explainKey(Console console, String name) {
@@ -83,23 +83,23 @@ final class ExplainCommand extends AbstractCommand {
         String path = name.replaceAll("\\[\\d*]", "").replaceFirst("^" + ROOT_KEY + "[.]", "");
         Optional<TopologyKey> key = path.equals(ROOT_KEY)
                 ? Optional.of(topology)
-                : topology.all().filter(k -> k.path().equals(path)).findFirst();
+                : topology.descendants().filter(k -> k.path().equals(path)).findFirst();
         if (key.isPresent()) {
-            console.print(Explanation.of(key.get(), console.screen()));
+            console.print(ExplainPages.renderKey(key.get(), console.screen()));
             return ExitCode.OK;
         }
         List<String> suggestions = suggestKeys(topology, path);
-        return console.end(
+        return console.fail(
                 ExitCode.USAGE,
-                "there is no key " + Messages.of(name) + ". "
+                "there is no key " + Messages.quote(name) + ". "
                         + (suggestions.isEmpty()
                                 ? "`stretchc explain topology` lists the keys, and `stretchc explain` all codes."
-                                : "Did you mean " + Messages.all(suggestions) + "?"));
+                                : "Did you mean " + Messages.quoteAll(suggestions) + "?"));
     }
 
     /** Finds the keys that end with this path, or else with the most similar known path or key name. */
     private static List<String> suggestKeys(TopologyKey root, String path) {
-        List<String> paths = root.all().map(TopologyKey::path).toList();
+        List<String> paths = root.descendants().map(TopologyKey::path).toList();
         List<String> exactMatches = pathsEndingWith(paths, path);
         if (!exactMatches.isEmpty()) {
             return exactMatches;
@@ -107,7 +107,7 @@ final class ExplainCommand extends AbstractCommand {
         Stream<String> lastSegments = paths.stream().map(known -> known.substring(known.lastIndexOf('.') + 1));
         List<String> candidates =
                 Stream.concat(paths.stream(), lastSegments).distinct().toList();
-        return Nearest.to(path, candidates)
+        return NameSuggester.findClosest(path, candidates)
                 .map(nearest -> pathsEndingWith(paths, nearest))
                 .orElse(List.of());
     }
@@ -126,7 +126,8 @@ final class ExplainCommand extends AbstractCommand {
     static final class Terms implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            Stream<String> keys = Resources.topologySchema().explained().all().map(TopologyKey::path);
+            Stream<String> keys =
+                    Resources.topologySchema().explained().descendants().map(TopologyKey::path);
             return Stream.concat(codes(), Stream.concat(Stream.of(ROOT_KEY), keys))
                     .iterator();
         }

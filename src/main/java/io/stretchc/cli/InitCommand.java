@@ -5,8 +5,8 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.compiler.compile.Scaffold;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,17 +81,17 @@ final class InitCommand extends AbstractCommand {
         boolean hasValidNames = cluster.matches(NAME_PATTERN) && sites.stream().allMatch(s -> s.matches(NAME_PATTERN));
         boolean hasDuplicates = Set.copyOf(sites).size() != sites.size();
         if (!hasValidNames || hasDuplicates) {
-            return console.end(
+            return console.fail(
                     ExitCode.USAGE,
                     "names of clusters and sites must be different, begin with a letter, and contain only letters,"
                             + " digits, `_` and `-`.");
         }
         OptionChecks.requireInRange("--servers", serversPerSite, 1, 100);
         if (sites.size() > MAX_SITES) {
-            return console.end(ExitCode.USAGE, "there can be at most " + MAX_SITES + " sites.");
+            return console.fail(ExitCode.USAGE, "there can be at most " + MAX_SITES + " sites.");
         }
         if (version.major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version)) {
-            return console.end(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x.");
+            return console.fail(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x.");
         }
         String text = new Scaffold(cluster, sites, serversPerSite, version.toString()).render(Resources.templates());
         String name = outputFile;
@@ -110,7 +110,7 @@ final class InitCommand extends AbstractCommand {
             console.say("wrote " + name + "; next: stretchc validate " + name);
             return ExitCode.OK;
         } catch (IOException | InvalidPathException e) {
-            throw CommandExitException.unwritten(name, e);
+            throw CommandExitException.cannotWrite(name, e);
         }
     }
 
@@ -128,7 +128,8 @@ final class InitCommand extends AbstractCommand {
                 .filter(line -> !line.startsWith("#") && !present.contains(line))
                 .toList();
         if (!missing.isEmpty()) {
-            console.say("To keep messages and journals out of Git, add to " + gitignore + ": " + Messages.all(missing));
+            console.say("To keep messages and journals out of Git, add to " + gitignore + ": "
+                    + Messages.quoteAll(missing));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -11,7 +11,7 @@ final class IntegerConverter implements ITypeConverter<Integer> {
         try {
             return Integer.valueOf(value);
         } catch (NumberFormatException e) {
-            throw new TypeConversionException(Messages.of(value) + " is not a whole number");
+            throw new TypeConversionException(Messages.quote(value) + " is not a whole number");
         }
     }
 }

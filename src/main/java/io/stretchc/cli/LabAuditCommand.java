@@ -5,21 +5,21 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.codec.LedgerCodec;
+import io.stretchc.lab.ledger.AckFloorRegression;
 import io.stretchc.lab.ledger.Audit;
 import io.stretchc.lab.ledger.AuditReport;
-import io.stretchc.lab.ledger.FloorBack;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerException;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.StreamAudit;
-import io.stretchc.lab.ledger.StreamCopies;
 import io.stretchc.lab.ledger.StreamKind;
-import io.stretchc.lab.nats.CopyReader;
+import io.stretchc.lab.ledger.StreamReplicas;
+import io.stretchc.lab.nats.ReplicaReader;
 import io.stretchc.lab.render.AuditText;
 import io.stretchc.lab.render.AuditView;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -76,23 +76,23 @@ final class LabAuditCommand extends AbstractCommand {
             LedgerIndex ledger = readLedger();
             ClusterAudit audit = audit(console, topology, ledger);
             AuditReport report = audit.report();
-            if (report.elsewhere(audit.cluster())) {
-                return console.end(
+            if (report.isOtherCluster(audit.cluster())) {
+                return console.fail(
                         ExitCode.REFUSED,
-                        "the ledger " + Messages.of(ledgerFile) + " belongs to the cluster "
-                                + Messages.of(ledger.header().cluster()) + ", but this cluster is "
-                                + Messages.of(audit.cluster())
+                        "the ledger " + Messages.quote(ledgerFile) + " belongs to the cluster "
+                                + Messages.quote(ledger.header().cluster()) + ", but this cluster is "
+                                + Messages.quote(audit.cluster())
                                 + "; name the topology, the context or a server of "
-                                + Messages.of(ledger.header().cluster()) + ".");
+                                + Messages.quote(ledger.header().cluster()) + ".");
             }
             format.print(console, () -> AuditView.json(report), s -> AuditText.of(report, s));
             return switch (report.verdict()) {
-                case KEPT -> ExitCode.OK;
-                case BROKEN -> ExitCode.DIFFERENT;
-                case OPEN -> ExitCode.UNREACHABLE;
+                case PASSED -> ExitCode.OK;
+                case VIOLATED -> ExitCode.DIFFERENT;
+                case INCONCLUSIVE -> ExitCode.UNREACHABLE;
             };
         } catch (LedgerException e) {
-            return console.end(ExitCode.INVALID, "the ledger " + Messages.of(ledgerFile) + ": " + e.getMessage());
+            return console.fail(ExitCode.INVALID, "the ledger " + Messages.quote(ledgerFile) + ": " + e.getMessage());
         }
     }
 
@@ -118,18 +118,18 @@ final class LabAuditCommand extends AbstractCommand {
                 target.chooseAccount(console, topology, ledger.header().account());
         long deadline = System.nanoTime() + settleTimeout.toNanos();
         Duration firstReadTimeout = settleTimeout.compareTo(READ_TIMEOUT) > 0 ? settleTimeout : READ_TIMEOUT;
-        var replicas = new ArrayList<StreamCopies>();
-        try (var reader = CopyReader.connect(account.login())) {
-            for (Header.Stream stream : ledger.header().streams()) {
+        var replicas = new ArrayList<StreamReplicas>();
+        try (var reader = ReplicaReader.connect(account.login())) {
+            for (LedgerHeader.Stream stream : ledger.header().streams()) {
                 replicas.add(reader.read(ledger, stream, firstReadTimeout));
             }
             AuditReport report = Audit.of(ledger, replicas);
             String cluster = reader.cluster();
-            while (isUnsettled(report) && !report.elsewhere(cluster) && System.nanoTime() < deadline) {
+            while (isUnsettled(report) && !report.isOtherCluster(cluster) && System.nanoTime() < deadline) {
                 console.pause(RETRY_INTERVAL);
                 for (int i = 0; i < replicas.size(); i++) {
                     if (isUnsettled(report.streams().get(i))) {
-                        StreamCopies reread =
+                        StreamReplicas reread =
                                 reader.read(ledger, ledger.header().streams().get(i), READ_TIMEOUT);
                         if (isAtLeastAsComplete(reread, replicas.get(i))) {
                             replicas.set(i, reread);
@@ -145,7 +145,7 @@ final class LabAuditCommand extends AbstractCommand {
     }
 
     /** Returns whether a second read saw as much as the first. It may see less while a leader is being elected. */
-    private static boolean isAtLeastAsComplete(StreamCopies reread, StreamCopies previous) {
+    private static boolean isAtLeastAsComplete(StreamReplicas reread, StreamReplicas previous) {
         return previous.leader() == null
                 || (reread.leader() != null
                         && reread.unread().size() <= previous.unread().size());
@@ -160,7 +160,7 @@ final class LabAuditCommand extends AbstractCommand {
         return stream.leader() == null
                 || !stream.behind().isEmpty()
                 || !stream.divergences().isEmpty()
-                || stream.floorsBack().stream().anyMatch(FloorBack::lasting)
+                || stream.ackFloorRegressions().stream().anyMatch(AckFloorRegression::isLasting)
                 || (!stream.unread().isEmpty() && stream.stream().kind() != StreamKind.QUEUE);
     }
 }

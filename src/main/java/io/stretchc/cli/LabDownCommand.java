@@ -40,7 +40,7 @@ final class LabDownCommand extends AbstractCommand {
             if (name.isEmpty() || !home.exists(name.get()) || hasReadableState(home, name.get())) {
                 throw e;
             }
-            console.println("lab " + name.get() + ": " + home.clear(name.get())
+            console.println("lab " + name.get() + ": " + home.forceRemove(name.get())
                     + " processes ended, everything deleted; its state file was not usable");
             return ExitCode.OK;
         }

@@ -6,7 +6,7 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -44,10 +44,10 @@ final class LabEnvCommand extends AbstractCommand {
     ExitCode run(Console console) throws LocalServerException {
         LabState lab = selection.selectWithoutTargets(console, arguments).state();
         LabState.Cluster cluster = lab.backbone();
-        String name = account == null ? cluster.system() : account;
-        if (!name.equals(cluster.system()) && !cluster.accounts().contains(name)) {
-            throw LocalServerException.invalid("The lab has no account " + Messages.of(name) + "; it has "
-                    + Messages.of(cluster.system()) + " and " + Messages.all(cluster.accounts()) + ".");
+        String name = account == null ? cluster.systemAccount() : account;
+        if (!name.equals(cluster.systemAccount()) && !cluster.accounts().contains(name)) {
+            throw LocalServerException.invalid("The lab has no account " + Messages.quote(name) + "; it has "
+                    + Messages.quote(cluster.systemAccount()) + " and " + Messages.quoteAll(cluster.accounts()) + ".");
         }
         String urls = Lab.members(lab).stream()
                 .filter(s -> s.cluster().equals(cluster.name()))

@@ -8,8 +8,8 @@ import io.stretchc.binary.BinaryFinder;
 import io.stretchc.binary.ServerBinary;
 import io.stretchc.binary.SourceName;
 import io.stretchc.binary.WantedVersion;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ final class LabFetchCommand extends AbstractCommand {
     private static WantedVersion parseVersion(String argument) {
         return WantedVersion.parse(argument)
                 .orElseThrow(() -> new UsageException(
-                        Messages.of(argument) + " is neither a release such as 2.12.15 nor a line such as 2.12."));
+                        Messages.quote(argument) + " is neither a release such as 2.12.15 nor a line such as 2.12."));
     }
 
     private void checkUsage(List<WantedVersion> versions) {
@@ -88,7 +88,7 @@ final class LabFetchCommand extends AbstractCommand {
             throw new UsageException("--from cannot be used with --list, which fetches nothing.");
         }
         Optional<WantedVersion> line =
-                versions.stream().filter(WantedVersion::line).findFirst();
+                versions.stream().filter(WantedVersion::anyPatch).findFirst();
         if (source != null && line.isPresent()) {
             throw new UsageException(
                     "--from needs a release such as " + line.get() + ".1; " + line.get() + " is a line of releases.");
@@ -117,7 +117,7 @@ final class LabFetchCommand extends AbstractCommand {
                 fetched.add(source == null ? finder.fetch(version) : finder.fetchFrom(source, version.lowest()));
             } catch (BinaryException e) {
                 missing.add(version.toString());
-                console.end(ExitCode.of(e), e.getMessage());
+                console.fail(ExitCode.of(e), e.getMessage());
             }
         }
         return printBinaries(fetched, missing, console);

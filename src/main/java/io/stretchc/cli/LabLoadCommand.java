@@ -5,20 +5,20 @@ import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.lab.ledger.Counted;
+import io.stretchc.lab.ledger.LoadCounts;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.load.LedgerFile;
 import io.stretchc.lab.load.Load;
-import io.stretchc.lab.load.LoadPlan;
 import io.stretchc.lab.load.LoadProgress;
+import io.stretchc.lab.load.LoadSettings;
 import io.stretchc.lab.load.StreamSetup;
 import io.stretchc.lab.nats.JnatsLoadTransport;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
-import io.stretchc.platform.system.OnExit;
-import io.stretchc.render.Columns;
+import io.stretchc.platform.system.ShutdownHook;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
+import io.stretchc.render.TextTable;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -129,13 +129,13 @@ final class LabLoadCommand extends AbstractCommand {
         try {
             return runLoad(console, target.readTopology(console), runId, file);
         } catch (FileAlreadyExistsException e) {
-            return console.end(
+            return console.fail(
                     ExitCode.INVALID,
-                    "the ledger " + Messages.of(file)
+                    "the ledger " + Messages.quote(file)
                             + " exists already, and a ledger belongs to a single run;"
                             + " name another with --ledger.");
         } catch (IOException e) {
-            throw CommandExitException.unwritten(file, e);
+            throw CommandExitException.cannotWrite(file, e);
         }
     }
 
@@ -144,7 +144,7 @@ final class LabLoadCommand extends AbstractCommand {
         OptionChecks.requireInRange("--writers", writers, 1, 200);
         for (String kind : builtInStreams) {
             if (!List.of("r1", "r3", "kv", "wq", "none").contains(kind)) {
-                throw new UsageException(Messages.of(kind) + " is not one of the streams r1, r3, kv, wq.");
+                throw new UsageException(Messages.quote(kind) + " is not one of the streams r1, r3, kv, wq.");
             }
         }
         if (chooseStreams(MAX_REPLICAS).isEmpty()) {
@@ -158,7 +158,7 @@ final class LabLoadCommand extends AbstractCommand {
         Optional<LabState> lab = target.findLab(console, topology);
         int servers =
                 topology == null ? MAX_REPLICAS : topology.backbone().voters().size();
-        var plan = new LoadPlan(
+        var plan = new LoadSettings(
                 runId,
                 account.name(),
                 LoadSites.of(lab, topology, account.login()),
@@ -169,43 +169,43 @@ final class LabLoadCommand extends AbstractCommand {
                 ackTimeout,
                 RETRY_TIMEOUT,
                 drainTimeout);
-        SortedMap<String, Counted> counted;
+        SortedMap<String, LoadCounts> counted;
         try (var transport = JnatsLoadTransport.connect(account.login(), runId);
                 var ledger = LedgerFile.create(file)) {
             var load = new Load(plan, transport, ledger, System::nanoTime, InstantSource.system());
             Thread commandThread = Thread.currentThread();
-            var onExit = new OnExit(() -> stopAndAwait(load, commandThread));
+            var onExit = new ShutdownHook(() -> stopAndAwait(load, commandThread));
             try {
                 counted = load.run(progress -> {
                     ledger.flush();
                     console.waits(describeProgress(progress));
                 });
             } catch (StretchcException e) {
-                ledger.discard(); // keeps the file if any message was sent
+                ledger.deleteIfEmpty(); // keeps the file if any message was sent
                 throw e;
             } finally {
                 onExit.close();
             }
         }
-        console.say("the ledger is " + Messages.of(file));
+        console.say("the ledger is " + Messages.quote(file));
         console.print(renderCounts(counted, console.screen()));
         return ExitCode.OK;
     }
 
     /** Renders a row of counts for each stream, and the most frequent reason for refusals. */
-    private static String renderCounts(SortedMap<String, Counted> streams, Screen screen) {
-        Columns table = screen.table().add("stream", "attempts", "acks", "timeouts", "refusals", "taken");
+    private static String renderCounts(SortedMap<String, LoadCounts> streams, Screen screen) {
+        TextTable table = screen.newTable().addRow("stream", "attempts", "acks", "timeouts", "refusals", "taken");
         streams.forEach((stream, counted) -> {
             var counts = Stream.of(
-                    counted.attempts(), counted.acks(), counted.timeouts(), counted.refusals(), counted.taken());
-            table.add(Stream.concat(Stream.of(Messages.plain(stream)), counts.map(String::valueOf))
+                    counted.attempts(), counted.acks(), counted.timeouts(), counted.refusals(), counted.consumed());
+            table.addRow(Stream.concat(Stream.of(Messages.sanitize(stream)), counts.map(String::valueOf))
                     .toArray(String[]::new));
         });
-        Counted total = streams.values().stream().reduce(new Counted(), Counted::plus);
-        return table.text("")
-                + total.commonest()
-                        .map(reason -> "Most refusals: " + Messages.plain(reason) + " ("
-                                + total.reasons().get(reason) + " of " + total.refusals() + ")\n")
+        LoadCounts total = streams.values().stream().reduce(new LoadCounts(), LoadCounts::plus);
+        return table.render("")
+                + total.mostFrequentRefusal()
+                        .map(reason -> "Most refusals: " + Messages.sanitize(reason) + " ("
+                                + total.refusalReasons().get(reason) + " of " + total.refusals() + ")\n")
                         .orElse("");
     }
 
@@ -220,16 +220,18 @@ final class LabLoadCommand extends AbstractCommand {
     }
 
     private String describeProgress(LoadProgress progress) {
-        Counted total = progress.total();
+        LoadCounts total = progress.total();
         return String.format(
                 Locale.ROOT,
                 "%s, %d sent, %d acked, %d late, %d refused, %d open",
-                progress.draining() ? "draining" : Math.max(0, duration.toSeconds() - progress.elapsed()) + " s to go",
+                progress.draining()
+                        ? "draining"
+                        : Math.max(0, duration.toSeconds() - progress.elapsedSeconds()) + " s to go",
                 total.attempts(),
                 total.acks(),
                 total.timeouts(),
                 total.refusals(),
-                progress.open());
+                progress.inFlight());
     }
 
     /**

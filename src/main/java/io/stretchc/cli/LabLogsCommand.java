@@ -6,8 +6,8 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.lab.process.Targets;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.lab.process.ServerSelector;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,13 +36,14 @@ final class LabLogsCommand extends AbstractCommand {
         OptionChecks.requireAtLeast("--lines", lines, 1);
         SelectedLab selected = selection.select(console, arguments);
         LabState lab = selected.state();
-        List<LocalServer> servers =
-                selected.arguments().isEmpty() ? lab.servers() : new Targets(lab).everything(selected.arguments());
+        List<LocalServer> servers = selected.arguments().isEmpty()
+                ? lab.servers()
+                : new ServerSelector(lab).serversAndStandbys(selected.arguments());
         for (LocalServer server : servers) {
-            List<String> log = Lab.log(server, lines);
+            List<String> log = Lab.tailLog(server, lines);
             if (!log.isEmpty()) {
                 console.println("== " + server.name() + " (" + server.role().title() + "), " + server.log());
-                log.forEach(l -> console.println(Messages.sentence(l)));
+                log.forEach(l -> console.println(Messages.sanitizeSentence(l)));
             }
         }
         return ExitCode.OK;

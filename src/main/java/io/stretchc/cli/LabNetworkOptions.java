@@ -1,9 +1,9 @@
 package io.stretchc.cli;
 
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.lab.process.Distance;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.Age;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ final class LabNetworkOptions {
 
     /** Returns the simulated network conditions; null if none were requested. */
     @Nullable
-    Distance distance() throws LocalServerException {
+    WanProfile distance() throws LocalServerException {
         if (delay == null && jitter == null && lossPercent == null) {
             return null;
         }
@@ -57,7 +57,7 @@ final class LabNetworkOptions {
             throw LocalServerException.invalid(
                     "--delay, --jitter and --loss need --netns: without it, all servers share one network interface.");
         }
-        return Distance.of(
+        return WanProfile.of(
                 Objects.requireNonNullElse(delay, Duration.ZERO),
                 Objects.requireNonNullElse(jitter, Duration.ZERO),
                 Objects.requireNonNullElse(lossPercent, 0.0));
@@ -67,7 +67,7 @@ final class LabNetworkOptions {
     static final class DelayConverter implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String value) {
-            return Age.parse(value).filter(Age::none).isPresent()
+            return Age.parse(value).filter(Age::isZero).isPresent()
                     ? Duration.ZERO
                     : new DurationConverter().convert(value);
         }
@@ -78,7 +78,7 @@ final class LabNetworkOptions {
         @Override
         public Double convert(String value) {
             if (!value.matches("\\d{1,3}(\\.\\d{1,6})?%?")) {
-                throw new TypeConversionException(Messages.of(value) + " is not a percentage such as 1% or 0.5%");
+                throw new TypeConversionException(Messages.quote(value) + " is not a percentage such as 1% or 0.5%");
             }
             return Double.valueOf(value.replace("%", ""));
         }

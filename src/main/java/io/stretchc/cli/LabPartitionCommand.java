@@ -5,7 +5,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.Targets;
+import io.stretchc.lab.process.ServerSelector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -52,7 +52,7 @@ final class LabPartitionCommand extends AbstractCommand {
     private static List<List<LocalServer>> parseGroups(Lab lab, List<String> arguments) throws LocalServerException {
         var groups = new ArrayList<List<LocalServer>>();
         for (String side : String.join(",", arguments).split("\\|", -1)) {
-            List<LocalServer> group = new Targets(lab.state()).everything(List.of(side));
+            List<LocalServer> group = new ServerSelector(lab.state()).serversAndStandbys(List.of(side));
             if (group.isEmpty()) {
                 throw LocalServerException.invalid("A cut needs servers on both sides, as in 'emea|us'.");
             }

@@ -6,8 +6,8 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.Targets;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.lab.process.ServerSelector;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,7 +44,7 @@ final class LabRunCommand extends AbstractCommand {
             Role role = parseRole(roleAndNames.get(0));
             var servers = new ArrayList<LocalServer>();
             for (String name : roleAndNames.subList(1, roleAndNames.size())) {
-                servers.add(new Targets(lab.state()).reserve(role, name));
+                servers.add(new ServerSelector(lab.state()).standby(role, name));
             }
             LabOutput.printServers(console, "started", lab.start(servers), "all of them are running already");
         }
@@ -55,7 +55,7 @@ final class LabRunCommand extends AbstractCommand {
         return Stream.of(Role.ARBITER, Role.STAND_IN, Role.REPLACEMENT)
                 .filter(role -> role.title().equals(argument))
                 .findFirst()
-                .orElseThrow(() -> LocalServerException.invalid(Messages.of(argument)
+                .orElseThrow(() -> LocalServerException.invalid(Messages.quote(argument)
                         + " is not a role that `lab run` can start; those are arbiter, stand-in and replacement."));
     }
 }

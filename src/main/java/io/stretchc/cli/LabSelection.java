@@ -4,7 +4,7 @@ import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,8 +28,9 @@ final class LabSelection {
     SelectedLab selectWithoutTargets(Console console, List<String> arguments) throws LocalServerException {
         SelectedLab selected = select(console, arguments);
         if (!selected.arguments().isEmpty()) {
-            throw LocalServerException.invalid(Messages.of(selected.arguments().get(0))
-                    + " is not a topology file. To choose a lab by its name, use `--lab`.");
+            throw LocalServerException.invalid(
+                    Messages.quote(selected.arguments().get(0))
+                            + " is not a topology file. To choose a lab by its name, use `--lab`.");
         }
         return selected;
     }
@@ -40,7 +41,7 @@ final class LabSelection {
         Optional<String> topologyFile =
                 arguments.stream().filter(LabSelection::isYamlFileName).findFirst();
         if (topologyFile.isPresent() && !Files.exists(Path.of(topologyFile.get()))) {
-            throw LocalServerException.invalid("There is no topology " + Messages.of(topologyFile.get()) + ".");
+            throw LocalServerException.invalid("There is no topology " + Messages.quote(topologyFile.get()) + ".");
         }
         var otherArguments = new ArrayList<>(arguments);
         topologyFile.ifPresent(otherArguments::remove);

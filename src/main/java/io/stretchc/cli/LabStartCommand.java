@@ -9,7 +9,7 @@ import io.stretchc.binary.WantedVersion;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.Targets;
+import io.stretchc.lab.process.ServerSelector;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class LabStartCommand extends AbstractCommand {
     ExitCode run(Console console) throws LocalServerException {
         SelectedLab selected = arguments.select(console);
         try (Lab lab = selected.open(console)) {
-            List<LocalServer> servers = new Targets(lab.state()).servers(selected.arguments());
+            List<LocalServer> servers = new ServerSelector(lab.state()).servers(selected.arguments());
             if (version != null) {
                 servers = switchVersion(console, lab, servers, version);
             }
@@ -68,11 +68,11 @@ final class LabStartCommand extends AbstractCommand {
                     .executable();
             var switched = new ArrayList<LocalServer>();
             for (LocalServer server : servers) {
-                switched.add(lab.change(server, version, binary));
+                switched.add(lab.changeVersion(server, version, binary));
             }
             return switched;
         } catch (BinaryException e) {
-            throw LocalServerException.refused(e.line());
+            throw LocalServerException.refused(e.oneLine());
         }
     }
 }

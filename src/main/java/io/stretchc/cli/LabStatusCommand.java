@@ -39,7 +39,7 @@ final class LabStatusCommand extends AbstractCommand {
                 ? List.of(selection.selectWithoutTargets(console, arguments).state())
                 : catalog.home().all();
         format.print(console, () -> LabView.json(shown), screen -> LabView.text(shown, screen));
-        catalog.home().broken().forEach(b -> console.say("stretchc: " + b));
+        catalog.home().findProblems().forEach(b -> console.say("stretchc: " + b));
         return ExitCode.OK;
     }
 }

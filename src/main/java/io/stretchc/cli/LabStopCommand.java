@@ -6,7 +6,7 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.Targets;
+import io.stretchc.lab.process.ServerSelector;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -34,7 +34,7 @@ final class LabStopCommand extends AbstractCommand {
     ExitCode run(Console console) throws LocalServerException {
         SelectedLab selected = arguments.select(console);
         try (Lab lab = selected.open(console)) {
-            List<LocalServer> servers = new Targets(lab.state()).everything(selected.arguments());
+            List<LocalServer> servers = new ServerSelector(lab.state()).serversAndStandbys(selected.arguments());
             LabOutput.printServers(
                     console,
                     "stopped",

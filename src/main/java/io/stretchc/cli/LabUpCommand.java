@@ -19,13 +19,13 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.lab.process.Distance;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabName;
-import io.stretchc.lab.process.LabPlan;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.lab.process.LabSpec;
+import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +89,7 @@ final class LabUpCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws LocalServerException, BinaryException {
-        Distance distance = network.distance();
+        WanProfile distance = network.distance();
         if (network.usesNamespaces && network.firstPort != null) {
             throw new UsageException(
                     "With --netns every server has an address and the topology's ports, so that --ports has no"
@@ -102,7 +102,7 @@ final class LabUpCommand extends AbstractCommand {
         Map<ServerVersion, ServerBinary> binaries = fetchBinaries(console, topology, versions);
         ResolvedTopology oldest = resolveForOldestVersion(console, topology, binaries);
         var compiler = new ConfigCompiler(Resources.templates());
-        var plan = new LabPlan(
+        var plan = new LabSpec(
                 lab,
                 Path.of(topologyFile).toAbsolutePath().normalize(),
                 oldest,
@@ -111,13 +111,14 @@ final class LabUpCommand extends AbstractCommand {
                 distance,
                 s -> Objects.requireNonNull(binaries.get(versionOf(s, versions, topology))),
                 compiler::compile,
-                LabKeys.fresh());
-        Lab.Opened opened = Lab.make(LabCatalog.of(console.environment()).home(), plan, console.environment());
+                LabKeys.generate());
+        Lab.Opened opened =
+                Lab.createOrOpen(LabCatalog.of(console.environment()).home(), plan, console.environment());
         try (Lab openLab = opened.lab()) {
             opened.notes().forEach(n -> console.say("lab " + lab + ": " + n));
-            LabChange.settle(console, openLab, topologyFile, oldest);
+            LabChange.recordRunningTopology(console, openLab, topologyFile, oldest);
             List<LocalServer> started = startMembers(opened);
-            console.waits(Messages.count(started.size(), "server") + " of the lab started");
+            console.waits(Messages.formatCount(started.size(), "server") + " of the lab started");
             return awaitAndReport(console, openLab, oldest, start);
         }
     }
@@ -125,7 +126,7 @@ final class LabUpCommand extends AbstractCommand {
     private static LabName parseLabName(String name) throws LocalServerException {
         return LabName.parse(name)
                 .orElseThrow(() -> LocalServerException.invalid(
-                        Messages.of(name) + " cannot name a lab: letters, digits, `_`, `-` and `.` can."));
+                        Messages.quote(name) + " cannot name a lab: letters, digits, `_`, `-` and `.` can."));
     }
 
     private static List<LocalServer> startMembers(Lab.Opened opened) throws LocalServerException {
@@ -133,7 +134,7 @@ final class LabUpCommand extends AbstractCommand {
         try {
             return lab.start(Lab.members(lab.state()));
         } catch (LocalServerException e) {
-            if (opened.fresh()) {
+            if (opened.created()) {
                 lab.down(); // a new lab that cannot start leaves nothing behind
             }
             throw e;
@@ -145,7 +146,8 @@ final class LabUpCommand extends AbstractCommand {
         List<LocalServer> members = Lab.members(lab.state());
         boolean hasAllStreams = true;
         if (!noWait) {
-            var readiness = new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), Lab.connected(topology));
+            var readiness = new Readiness(
+                    console, lab, Duration.ofSeconds(timeoutSeconds), Lab.runningGatewayClusters(topology));
             readiness.awaitAllRunning(members);
             if (!noStreams) {
                 hasAllStreams = new DeclaredStreams(console, lab.state(), topology).create();
@@ -154,7 +156,7 @@ final class LabUpCommand extends AbstractCommand {
         }
         console.print(LabView.text(List.of(lab.state()), console.screen()));
         console.say("lab " + lab.state().name() + (noWait ? ": started, in " : ": ready, in ")
-                + Messages.seconds(Duration.between(start, Instant.now()).toNanos()));
+                + Messages.formatSeconds(Duration.between(start, Instant.now()).toNanos()));
         return hasAllStreams ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
@@ -164,12 +166,13 @@ final class LabUpCommand extends AbstractCommand {
         for (String argument : versionArguments) {
             int separator = argument.lastIndexOf('=');
             Optional<ServerVersion> version = WantedVersion.parse(argument.substring(separator + 1))
-                    .filter(w -> !w.line())
+                    .filter(w -> !w.anyPatch())
                     .map(WantedVersion::lowest);
             if (version.isEmpty()) {
-                throw new UsageException(Messages.of(argument) + " is not a release such as 2.12.15 or us_1=2.12.15.");
+                throw new UsageException(
+                        Messages.quote(argument) + " is not a release such as 2.12.15 or us_1=2.12.15.");
             }
-            if (KnownReleases.skips(version.get())) {
+            if (KnownVersions.wasSkipped(version.get())) {
                 throw new UsageException(VersionConverter.describeSkipped(version.get()) + ".");
             }
             versions.put(separator < 0 ? ALL_SERVERS : argument.substring(0, separator), version.get());
@@ -195,7 +198,7 @@ final class LabUpCommand extends AbstractCommand {
                 topology.clusters().stream().flatMap(c -> c.all()).toList();
         for (String target : versions.keySet()) {
             if (!target.equals(ALL_SERVERS) && servers.stream().noneMatch(server -> hasNameOrSite(server, target))) {
-                throw LocalServerException.invalid("--server-version names " + Messages.of(target)
+                throw LocalServerException.invalid("--server-version names " + Messages.quote(target)
                         + ", but the topology has no such server or site.");
             }
         }

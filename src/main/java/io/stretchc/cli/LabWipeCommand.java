@@ -5,7 +5,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.Targets;
+import io.stretchc.lab.process.ServerSelector;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +24,7 @@ final class LabWipeCommand extends AbstractCommand {
     ExitCode run(Console console) throws LocalServerException {
         SelectedLab selected = arguments.select(console);
         try (Lab lab = selected.open(console)) {
-            List<LocalServer> servers = new Targets(lab.state()).servers(selected.arguments());
+            List<LocalServer> servers = new ServerSelector(lab.state()).servers(selected.arguments());
             lab.wipe(servers);
             LabOutput.printServers(console, "wiped", servers, "");
         }

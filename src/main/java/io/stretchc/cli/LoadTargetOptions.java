@@ -4,10 +4,10 @@ import io.stretchc.application.lab.LabAccess;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
+import io.stretchc.platform.text.Messages;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -36,7 +36,7 @@ final class LoadTargetOptions {
      * @param login the credentials for this account
      * @param logins the credentials for all accounts, including the system account
      */
-    record Account(String name, Login login, Logins logins) {}
+    record Account(String name, ConnectionSettings login, ClusterConnectionSettings logins) {}
 
     /** Reads the topology argument, or else the topology of the default lab; null if there is neither. */
     @Nullable
@@ -61,23 +61,23 @@ final class LoadTargetOptions {
      */
     Account chooseAccount(Console console, @Nullable ResolvedTopology topology, @Nullable String defaultAccount)
             throws CredentialsException {
-        Logins logins = connectionOptions.connection().logins(console, topology);
+        ClusterConnectionSettings logins = connectionOptions.connection().findLogins(console, topology);
         String name = accountName == null ? defaultAccount : accountName;
         if (logins.accounts().isEmpty() && accountName == null) {
             return new Account("", logins.system(), logins);
         }
         if (name == null || name.isEmpty()) {
             if (logins.accounts().size() != 1) {
-                throw new CredentialsException(
-                        "There are logins to " + Messages.all(logins.accounts().keySet())
-                                + "; name the account of the streams with --account.");
+                throw new CredentialsException("There are logins to "
+                        + Messages.quoteAll(logins.accounts().keySet())
+                        + "; name the account of the streams with --account.");
             }
             name = logins.accounts().firstKey();
         }
-        Login login = logins.accounts().get(name);
+        ConnectionSettings login = logins.accounts().get(name);
         if (login == null) {
-            throw new CredentialsException("There is no login to the account " + Messages.of(name) + ", only to "
-                    + Messages.all(logins.accounts().keySet()) + "; give one with --account-context.");
+            throw new CredentialsException("There is no login to the account " + Messages.quote(name) + ", only to "
+                    + Messages.quoteAll(logins.accounts().keySet()) + "; give one with --account-context.");
         }
         return new Account(name, login, logins);
     }

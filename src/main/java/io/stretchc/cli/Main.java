@@ -65,7 +65,7 @@ public final class Main {
     private static int run(Console givenConsole, String... args) {
         boolean allowsColour =
                 givenConsole.environment().getOrDefault("NO_COLOR", "").isEmpty();
-        Console console = allowsColour ? givenConsole : givenConsole.uncoloured();
+        Console console = allowsColour ? givenConsole : givenConsole.withoutColour();
         var bugReporter = new BugReporter(console.environment());
         CommandLine commandLine = createCommandLine(console, bugReporter);
         try {

@@ -11,8 +11,8 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.status.CensusText;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,7 @@ final class ObserveCommand extends AbstractCommand {
             return ArchiveReader.read(archive, LiveCluster.expected(topology));
         }
         try (var live = LiveCluster.connect(
-                console.clock(), connectionOptions.connection().logins(console, topology))) {
+                console.clock(), connectionOptions.connection().findLogins(console, topology))) {
             return live.observe(LiveCluster.expected(topology));
         }
     }
@@ -81,28 +81,30 @@ final class ObserveCommand extends AbstractCommand {
         try {
             SnapshotFile.write(snapshot, outputFile, console);
         } catch (IOException e) {
-            throw CommandExitException.unwritten(outputFile, e);
+            throw CommandExitException.cannotWrite(outputFile, e);
         }
-        Census census = Census.of(snapshot, topology == null ? null : Census.Roll.of(topology));
+        Census census = Census.of(snapshot, topology == null ? null : Census.ExpectedServers.of(topology));
         printSummary(console, snapshot);
-        CensusText.of(census).forEach(console::say);
-        return census.twoClusters() ? ExitCode.REFUSED : ExitCode.OK;
+        CensusText.describe(census).forEach(console::say);
+        return census.hasForeignClusters() ? ExitCode.REFUSED : ExitCode.OK;
     }
 
     private static void printSummary(Console console, ClusterSnapshot snapshot) {
         String leader = snapshot.meta().now().leader() == null
                 ? "no meta leader"
-                : "meta leader " + Messages.of(snapshot.meta().now().leader());
+                : "meta leader " + Messages.quote(snapshot.meta().now().leader());
         long streamsWithLeader = snapshot.streams().stream()
                 .filter(s -> s.now().leader() != null)
                 .count();
-        console.say("cluster " + Messages.of(snapshot.cluster()) + ": "
-                + Messages.count(snapshot.members().size(), "server") + ", " + leader + " of "
-                + Messages.count(snapshot.meta().size(), "member") + ", "
-                + Messages.count(snapshot.streams().size(), "stream") + " (" + streamsWithLeader + " with a leader), "
-                + Messages.count(snapshot.gaps().size(), "gap"));
+        console.say("cluster " + Messages.quote(snapshot.cluster()) + ": "
+                + Messages.formatCount(snapshot.members().size(), "server") + ", " + leader + " of "
+                + Messages.formatCount(snapshot.meta().size(), "member") + ", "
+                + Messages.formatCount(snapshot.streams().size(), "stream") + " (" + streamsWithLeader
+                + " with a leader), "
+                + Messages.formatCount(snapshot.gaps().size(), "gap"));
         for (Gap gap : snapshot.gaps().stream().limit(MAX_LISTED_GAPS).toList()) {
-            console.say("  not seen: " + Messages.plain(gap.subject()) + ": " + Messages.sentence(gap.reason()));
+            console.say(
+                    "  not seen: " + Messages.sanitize(gap.subject()) + ": " + Messages.sanitizeSentence(gap.reason()));
         }
         if (snapshot.gaps().size() > MAX_LISTED_GAPS) {
             console.say("  and " + (snapshot.gaps().size() - MAX_LISTED_GAPS) + " more");

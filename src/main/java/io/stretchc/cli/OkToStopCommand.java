@@ -114,7 +114,7 @@ final class OkToStopCommand extends AbstractCommand {
         int neededSnapshots = source.isLive() ? observations : 1;
         while (true) {
             ClusterSnapshot snapshot = source.observe(console, live);
-            LiveTopology current = declared.adopting(snapshot);
+            LiveTopology current = declared.withCurrentNames(snapshot);
             if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
                 return ExitCode.REFUSED;
             }
@@ -122,14 +122,14 @@ final class OkToStopCommand extends AbstractCommand {
             var question = new StopQuestion(current.topology(), snapshots, tolerances());
             List<ServerName> chosen = servers.resolve(current.topology());
             boolean isRuledOut =
-                    maxServers == null && !question.obstacles(chosen).isEmpty();
+                    maxServers == null && !question.findObstacles(chosen).isEmpty();
             if (snapshots.size() >= neededSnapshots || isRuledOut || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 StopAnswer answer = question.answer(chosen, Objects.requireNonNullElse(maxServers, chosen.size()));
-                format.print(console, () -> StopView.json(answer), screen -> StopView.text(answer, screen));
+                format.print(console, () -> StopView.renderJson(answer), screen -> StopView.renderText(answer, screen));
                 if (format == ViewFormat.text && wouldLoseQuorum(answer)) {
                     suggestDrain(console, current, snapshot, chosen);
                 }
-                return answer.yes() ? ExitCode.OK : ExitCode.DIFFERENT;
+                return answer.isSafe() ? ExitCode.OK : ExitCode.DIFFERENT;
             }
         }
     }
@@ -146,7 +146,7 @@ final class OkToStopCommand extends AbstractCommand {
     }
 
     private static boolean wouldLoseQuorum(StopAnswer answer) {
-        return !answer.yes()
+        return !answer.isSafe()
                 && answer.obstacles().stream().anyMatch(obstacle -> obstacle.kind() == Obstacle.Kind.NO_QUORUM);
     }
 
@@ -162,7 +162,7 @@ final class OkToStopCommand extends AbstractCommand {
         PlanResult result = Planner.plan(input, new Scenario.Evacuate(chosen));
         if (result instanceof PlanResult.Refused refused) {
             Refusal first = refused.reasons().get(0);
-            console.say("No evacuation can make the stop safe now. " + first.sentence() + " " + first.wayOut());
+            console.say("No evacuation can make the stop safe now. " + first.problem() + " " + first.remedy());
         } else if (result instanceof PlanResult.Planned) {
             console.say("To make the stop safe: stretchc plan --stop " + servers.toStopArgument() + " "
                     + source.clusterArguments(servers.topologyFile()));
@@ -175,16 +175,16 @@ final class OkToStopCommand extends AbstractCommand {
         long deadline = System.nanoTime() + timeout.toNanos();
         int consecutiveSuccesses = 0;
         while (true) {
-            ClusterSnapshot snapshot = live.look();
-            ResolvedTopology adopted = topology.adopting(snapshot).topology();
+            ClusterSnapshot snapshot = live.observe();
+            ResolvedTopology adopted = topology.withCurrentNames(snapshot).topology();
             CatchUp state = CatchUp.of(adopted, snapshot, servers.resolve(adopted));
-            console.waits(StopView.text(state));
-            consecutiveSuccesses = state.complete() ? consecutiveSuccesses + 1 : 0;
+            console.waits(StopView.renderText(state));
+            consecutiveSuccesses = state.isComplete() ? consecutiveSuccesses + 1 : 0;
             if (consecutiveSuccesses >= observations
                     || System.nanoTime() > deadline
                     || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
-                String text = (state.complete() ? "caught up: " : "waiting: ") + StopView.text(state) + "\n";
-                format.print(console, () -> StopView.json(state), screen -> text);
+                String text = (state.isComplete() ? "caught up: " : "waiting: ") + StopView.renderText(state) + "\n";
+                format.print(console, () -> StopView.renderJson(state), screen -> text);
                 return consecutiveSuccesses >= observations ? ExitCode.OK : ExitCode.DIFFERENT;
             }
         }

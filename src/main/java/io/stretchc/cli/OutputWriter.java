@@ -5,12 +5,12 @@ import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.compile.ConfigFile;
-import io.stretchc.compiler.files.Change;
+import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.UnifiedDiff;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ record OutputWriter(Console console, OutputOptions options) {
      * @param filesToList the files whose names are printed
      */
     private record Job(
-            Path root, OutputDirectory directory, int fileCount, List<String> filesToList, List<Change> changes) {}
+            Path root, OutputDirectory directory, int fileCount, List<String> filesToList, List<FileChange> changes) {}
 
     ExitCode write(List<String> topologies, Function<ResolvedTopology, List<ConfigFile>> compiler, Scope scope) {
         List<TopologyLoader.Loaded> loaded = topologies.stream()
@@ -59,7 +59,7 @@ record OutputWriter(Console console, OutputOptions options) {
             return options.checkOnly ? compare(jobs) : apply(jobs);
         } catch (OutputException e) {
             printDiagnostic(e.code(), String.valueOf(e.getMessage()));
-            console.say("    fix: " + e.fix());
+            console.say("    fix: " + e.remedy());
             return e.code() == Code.FS101 ? ExitCode.INVALID : ExitCode.REFUSED;
         }
     }
@@ -75,7 +75,7 @@ record OutputWriter(Console console, OutputOptions options) {
             String source = file.source().name();
             String otherSource = sourceByCluster.putIfAbsent(cluster, source);
             if (otherSource != null) {
-                String message = Messages.text(
+                String message = Messages.format(
                         "The topologies %s and %s both compile into %s.",
                         otherSource, source, options.directory.resolve(cluster));
                 throw new OutputException(Code.FS102, message, "Give their clusters different names.");
@@ -108,16 +108,16 @@ record OutputWriter(Console console, OutputOptions options) {
         boolean anyFileDiffers = false;
         boolean settingsDiffer = false;
         for (Job job : jobs) {
-            for (Change change : job.changes()) {
+            for (FileChange change : job.changes()) {
                 anyFileDiffers = true;
-                settingsDiffer |= change.matters();
-                if (change.kind() == Change.Kind.KEEP) {
+                settingsDiffer |= change.affectsSettings();
+                if (change.kind() == FileChange.Kind.KEEP) {
                     continue; // a file that was edited by hand is never removed, so there is no diff
                 }
                 String path = job.root().resolve(change.path()).toString();
-                String before = change.kind() == Change.Kind.ADD ? "" : path;
-                String after = change.kind() == Change.Kind.REMOVE ? "" : path;
-                console.print(UnifiedDiff.of(before, after, change.before(), change.after()));
+                String before = change.kind() == FileChange.Kind.ADD ? "" : path;
+                String after = change.kind() == FileChange.Kind.REMOVE ? "" : path;
+                console.print(UnifiedDiff.render(before, after, change.before(), change.after()));
             }
             warnAboutKeptFiles(job);
         }
@@ -134,8 +134,8 @@ record OutputWriter(Console console, OutputOptions options) {
     private ExitCode apply(List<Job> jobs) throws OutputException {
         for (Job job : jobs) {
             job.directory().apply(job.changes());
-            long removed = count(job, Change.Kind.REMOVE);
-            long written = count(job, Change.Kind.ADD) + count(job, Change.Kind.CHANGE);
+            long removed = count(job, FileChange.Kind.REMOVE);
+            long written = count(job, FileChange.Kind.ADD) + count(job, FileChange.Kind.CHANGE);
             console.println(
                     job.root() + ": " + job.fileCount() + " files, " + written + " written, " + removed + " removed");
             job.filesToList().forEach(f -> console.println(job.root().resolve(f)));
@@ -145,8 +145,8 @@ record OutputWriter(Console console, OutputOptions options) {
     }
 
     private void warnAboutKeptFiles(Job job) {
-        for (Change change : job.changes()) {
-            if (change.kind() == Change.Kind.KEEP) {
+        for (FileChange change : job.changes()) {
+            if (change.kind() == FileChange.Kind.KEEP) {
                 Path file = job.root().resolve(change.path());
                 printDiagnostic(Code.FS103, file + " no longer belongs here, but was changed by hand; it stays.");
                 console.say("    fix: Remove it, or keep it somewhere else.");
@@ -158,7 +158,7 @@ record OutputWriter(Console console, OutputOptions options) {
         console.say(code.severity() + " " + code + ": " + message);
     }
 
-    private static long count(Job job, Change.Kind kind) {
+    private static long count(Job job, FileChange.Kind kind) {
         return job.changes().stream().filter(change -> change.kind() == kind).count();
     }
 }

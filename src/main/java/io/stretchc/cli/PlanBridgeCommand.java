@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -45,7 +45,8 @@ final class PlanBridgeCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        var scenario = new Scenario.Bridge(FailureScope.named(lost));
-        return options.planMaking(console, topology.file()).make(PlanMaking.of(scenario), technique, null);
+        var scenario = new Scenario.Bridge(FailureScope.encode(lost));
+        return options.planMaking(console, topology.file())
+                .createPlan(PlanCreator.scenarioGoal(scenario), technique, null);
     }
 }

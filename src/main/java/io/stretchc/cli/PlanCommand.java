@@ -1,14 +1,14 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.ConfigChangePlanner;
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.ConfigChangeGoal;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Technique;
 import java.util.List;
 import java.util.stream.Stream;
@@ -128,26 +128,27 @@ final class PlanCommand extends AbstractCommand {
     ExitCode run(Console console) throws CredentialsException {
         checkUsage();
         String topologyArgument = arguments.isEmpty() ? null : arguments.get(0);
-        PlanMaking making =
+        PlanCreator making =
                 options.planMaking(console, options.connectionOptions.chooseTopologyFile(console, topologyArgument));
         if (!toStop.isEmpty()) {
-            return making.make(PlanMaking.stop(toStop));
+            return making.createPlan(PlanCreator.drainGoal(toStop));
         }
         if (upgradeVersion != null) {
-            return making.make(making.upgrade(upgradeVersion, /* direct= */ false));
+            return making.createPlan(making.upgradeGoal(upgradeVersion, /* direct= */ false));
         }
-        var change = new ConfigChangePlanner(console, oldTopology, targets, /* restarts= */ false);
+        var change = new ConfigChangeGoal(console, oldTopology, targets, /* restarts= */ false);
         if (!targets.isEmpty()) {
-            return making.make(change);
+            return making.createPlan(change);
         }
-        return making.due(change, new RecommendationPresenter.Answers(lost, unavailable), technique, backupsDirectory);
+        return making.createRecommendedPlan(
+                change, new RecommendationPresenter.Answers(lost, unavailable), technique, backupsDirectory);
     }
 
     private void checkUsage() {
         if (arguments.size() > 1) {
             String scenario = arguments.get(0);
-            throw new UsageException("There is no scenario " + Messages.of(scenario) + "."
-                    + Nearest.question(scenario, spec.subcommands().keySet()));
+            throw new UsageException("There is no scenario " + Messages.quote(scenario) + "."
+                    + NameSuggester.didYouMean(scenario, spec.subcommands().keySet()));
         }
         long listsGiven = Stream.of(lost, unavailable, toStop, targets)
                 .filter(values -> !values.isEmpty())

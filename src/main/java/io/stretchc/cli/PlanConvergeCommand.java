@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.ConfigChangePlanner;
+import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import java.util.List;
@@ -44,6 +44,6 @@ final class PlanConvergeCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) {
         return options.planMaking(console, topology.file())
-                .make(new ConfigChangePlanner(console, oldTopology, targets, restart));
+                .createPlan(new ConfigChangeGoal(console, oldTopology, targets, restart));
     }
 }

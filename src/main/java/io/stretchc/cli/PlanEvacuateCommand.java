@@ -33,9 +33,9 @@ final class PlanEvacuateCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) {
         return options.planMaking(console, servers.topologyFile())
-                .make((topology, input) -> Planner.plan(
+                .createPlan((topology, input) -> Planner.plan(
                         input,
                         new Scenario.Evacuate(servers.resolve(
-                                topology.adopting(input.snapshot()).topology()))));
+                                topology.withCurrentNames(input.snapshot()).topology()))));
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.ConfigChangePlanner;
+import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import picocli.CommandLine.Command;
@@ -26,6 +26,6 @@ final class PlanFailbackCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        return options.planMaking(console, topology.file()).make(ConfigChangePlanner.withDefaults(console));
+        return options.planMaking(console, topology.file()).createPlan(ConfigChangeGoal.withDefaults(console));
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.recovery.plan.Scenario;
@@ -45,7 +45,8 @@ final class PlanFallbackCommand extends AbstractCommand {
     ExitCode run(Console console) {
         List<StreamId> streamIds =
                 streams.stream().map(PlanFallbackCommand::parseStream).toList();
-        return options.planMaking(console, topology.file()).make(PlanMaking.of(new Scenario.Fallback(streamIds, undo)));
+        return options.planMaking(console, topology.file())
+                .createPlan(PlanCreator.scenarioGoal(new Scenario.Fallback(streamIds, undo)));
     }
 
     private static StreamId parseStream(String argument) {

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.recovery.plan.Scenario;
@@ -25,6 +25,6 @@ final class PlanHomeCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        return options.planMaking(console, topology.file()).make(PlanMaking.of(new Scenario.Home()));
+        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(new Scenario.Home()));
     }
 }

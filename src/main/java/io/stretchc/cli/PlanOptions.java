@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.Console;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +31,8 @@ final class PlanOptions {
     final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     /** Prepares planning for a topology with these options. */
-    PlanMaking planMaking(Console console, String topologyFile) {
-        return new PlanMaking(
+    PlanCreator planMaking(Console console, String topologyFile) {
+        return new PlanCreator(
                 console,
                 new PlanRequest(
                         topologyFile,

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.ConfigChangePlanner;
+import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +30,7 @@ final class PlanPurgeCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        return options.planMaking(console, topology.file()).make(ConfigChangePlanner.purge(console, oldTopology));
+        return options.planMaking(console, topology.file())
+                .createPlan(ConfigChangeGoal.purgeGoal(console, oldTopology));
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.language.topology.ServerName;
@@ -43,6 +43,6 @@ final class PlanReadmitCommand extends AbstractCommand {
         List<ServerName> servers =
                 arguments.subList(0, last).stream().map(ServerName::new).toList();
         return options.planMaking(console, arguments.get(last))
-                .make(PlanMaking.of(new Scenario.Readmit(servers, keepStores)));
+                .createPlan(PlanCreator.scenarioGoal(new Scenario.Readmit(servers, keepStores)));
     }
 }

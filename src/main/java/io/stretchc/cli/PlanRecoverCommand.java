@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -53,7 +53,8 @@ final class PlanRecoverCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        var scenario = new Scenario.Recover(FailureScope.named(lost));
-        return options.planMaking(console, topology.file()).make(PlanMaking.of(scenario), technique, backupsDirectory);
+        var scenario = new Scenario.Recover(FailureScope.encode(lost));
+        return options.planMaking(console, topology.file())
+                .createPlan(PlanCreator.scenarioGoal(scenario), technique, backupsDirectory);
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.recovery.plan.Scenario;
@@ -28,6 +28,6 @@ final class PlanRefillCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        return options.planMaking(console, topology.file()).make(PlanMaking.of(new Scenario.Refill()));
+        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(new Scenario.Refill()));
     }
 }

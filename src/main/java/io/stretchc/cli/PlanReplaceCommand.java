@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.language.topology.ServerName;
@@ -48,6 +48,6 @@ final class PlanReplaceCommand extends AbstractCommand {
         var lostServer = new ServerName(arguments.get(0));
         String topologyFile = arguments.get(1);
         var scenario = new Scenario.Replace(lostServer, successor == null ? null : new ServerName(successor));
-        return options.planMaking(console, topologyFile).make(PlanMaking.of(scenario));
+        return options.planMaking(console, topologyFile).createPlan(PlanCreator.scenarioGoal(scenario));
     }
 }

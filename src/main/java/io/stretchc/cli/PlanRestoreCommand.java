@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -42,7 +42,7 @@ final class PlanRestoreCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        var scenario = new Scenario.Restore(FailureScope.named(sites), sameNames);
-        return options.planMaking(console, topology.file()).make(PlanMaking.of(scenario));
+        var scenario = new Scenario.Restore(FailureScope.encode(sites), sameNames);
+        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(scenario));
     }
 }

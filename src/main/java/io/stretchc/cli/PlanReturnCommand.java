@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -37,7 +37,7 @@ final class PlanReturnCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        var scenario = new Scenario.Return(FailureScope.named(sites));
-        return options.planMaking(console, topology.file()).make(PlanMaking.of(scenario));
+        var scenario = new Scenario.Return(FailureScope.encode(sites));
+        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(scenario));
     }
 }

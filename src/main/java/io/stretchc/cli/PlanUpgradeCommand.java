@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.plan.PlanMaking;
+import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.language.topology.ServerVersion;
@@ -41,7 +41,7 @@ final class PlanUpgradeCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        PlanMaking making = options.planMaking(console, topology.file());
-        return making.make(making.upgrade(targetVersion, direct));
+        PlanCreator making = options.planMaking(console, topology.file());
+        return making.createPlan(making.upgradeGoal(targetVersion, direct));
     }
 }

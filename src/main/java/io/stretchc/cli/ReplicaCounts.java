@@ -5,7 +5,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.lab.ledger.StreamCopies;
+import io.stretchc.lab.ledger.StreamReplicas;
 import io.stretchc.recovery.run.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +20,9 @@ final class ReplicaCounts {
     private ReplicaCounts() {}
 
     /** Appends the counts to the reasons why replicas were not read. Changes nothing if the cluster is unreachable. */
-    static List<StreamCopies> addReportedCounts(
+    static List<StreamReplicas> addReportedCounts(
             Clock clock,
-            List<StreamCopies> copies,
+            List<StreamReplicas> copies,
             LoadTargetOptions.Account account,
             @Nullable ResolvedTopology topology) {
         if (account.name().isEmpty() || copies.stream().allMatch(c -> c.unread().isEmpty())) {
@@ -38,13 +38,13 @@ final class ReplicaCounts {
         }
     }
 
-    private static StreamCopies addToStream(StreamCopies copies, String account, ClusterSnapshot snapshot) {
+    private static StreamReplicas addToStream(StreamReplicas copies, String account, ClusterSnapshot snapshot) {
         Optional<StreamState> stream = snapshot.stream(account, copies.stream());
         if (stream.isEmpty()) {
             return copies;
         }
         var unread = new TreeMap<>(copies.unread());
-        for (StreamState.Copy replica : stream.get().now().copies()) {
+        for (StreamState.Replica replica : stream.get().now().replicas()) {
             unread.computeIfPresent(
                     replica.server().text(),
                     (server, reason) -> reason + "; it reports that it holds "
@@ -53,6 +53,6 @@ final class ReplicaCounts {
                                     : replica.messages() + " messages, sequences " + replica.firstSequence() + " to "
                                             + replica.lastSequence()));
         }
-        return new StreamCopies(copies.stream(), copies.leader(), copies.others(), unread, copies.floors());
+        return new StreamReplicas(copies.stream(), copies.leader(), copies.followers(), unread, copies.ackFloors());
     }
 }

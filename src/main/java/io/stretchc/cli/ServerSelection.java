@@ -1,12 +1,12 @@
 package io.stretchc.cli;
 
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +39,8 @@ final class ServerSelection {
     /** Formats the selection as the value of {@code plan --stop}. */
     String toStopArgument() {
         return site == null
-                ? serverNames().stream().map(ShownWord::of).collect(Collectors.joining(","))
-                : ShownWord.of(site);
+                ? serverNames().stream().map(DisplayedArgument::quote).collect(Collectors.joining(","))
+                : DisplayedArgument.quote(site);
     }
 
     private List<String> serverNames() {
@@ -53,12 +53,12 @@ final class ServerSelection {
     }
 
     private static List<ServerName> resolveSite(ResolvedTopology topology, String site) {
-        List<ServerName> servers = ServerModel.names(topology.backbone().in(new SiteName(site)));
+        List<ServerName> servers = ServerModel.names(topology.backbone().serversIn(new SiteName(site)));
         if (servers.isEmpty()) {
             List<SiteName> sites =
                     topology.source().sites().stream().map(Site::name).toList();
             throw new UsageException(
-                    Messages.text("The topology has no servers in a site `%s`; its sites are %s.", site, sites));
+                    Messages.format("The topology has no servers in a site `%s`; its sites are %s.", site, sites));
         }
         return servers;
     }
@@ -71,8 +71,8 @@ final class ServerSelection {
         if (!unknown.isEmpty()) {
             boolean namesSite = topology.source().sites().stream()
                     .anyMatch(s -> unknown.contains(s.name().text()));
-            throw new UsageException("The topology has no server " + Messages.all(unknown) + "; it has "
-                    + Messages.all(known) + "." + (namesSite ? " For a site, use --site." : ""));
+            throw new UsageException("The topology has no server " + Messages.quoteAll(unknown) + "; it has "
+                    + Messages.quoteAll(known) + "." + (namesSite ? " For a site, use --site." : ""));
         }
         return serverNames().stream().distinct().map(ServerName::new).toList();
     }

@@ -63,7 +63,7 @@ final class ShowCommand extends AbstractCommand {
         PlanCodec.Reading.Good reading = PlanFile.read(planFile, console);
         PlanView view = new PlanView(reading.plan(), reading.id(), planFile.equals("-") ? "plan.yaml" : planFile);
         if (journalFile != null) {
-            view = view.with(JournalFile.states(journalFile, reading));
+            view = view.with(JournalFile.readStepStates(journalFile, reading));
         }
         if (format == Format.html) {
             view = PlanFile.findTopology(view.plan(), planFile, console)

@@ -5,22 +5,22 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
-import io.stretchc.change.survival.Failures;
-import io.stretchc.change.survival.ForeseenRecovery;
-import io.stretchc.change.survival.Group;
-import io.stretchc.change.survival.Groups;
 import io.stretchc.change.survival.LossCase;
+import io.stretchc.change.survival.RaftGroup;
+import io.stretchc.change.survival.RaftGroups;
+import io.stretchc.change.survival.RecoveryForecast;
+import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.render.JsonSurvival;
 import io.stretchc.render.MarkdownSurvival;
@@ -106,20 +106,23 @@ final class SimulateCommand extends AbstractCommand {
         if (snapshot != null && version == null) {
             loaded = LiveTopology.loadFor(snapshot.release().orElse(null), topologyFile, console);
         }
-        ResolvedTopology topology =
-                snapshot == null ? loaded.topology() : loaded.adopting(snapshot).topology();
+        ResolvedTopology topology = snapshot == null
+                ? loaded.topology()
+                : loaded.withCurrentNames(snapshot).topology();
         int servers = topology.backbone().servers().size();
-        if (!Failures.feasible(servers, maxFailures)) {
+        if (!ServerFailures.isFeasible(servers, maxFailures)) {
             throw new UsageException("--failures " + maxFailures + " of " + servers + " servers are more than "
-                    + Failures.MOST_SETS + " cases; use a smaller number.");
+                    + ServerFailures.MAX_COMBINATIONS + " cases; use a smaller number.");
         }
-        List<Group> groups = snapshot == null ? Groups.declared(topology) : Groups.observed(snapshot, topology);
-        var recovery = new ForeseenRecovery(topology, new Plan.Source(topologyFile, loaded.hash()), snapshot);
+        List<RaftGroup> groups =
+                snapshot == null ? RaftGroups.declared(topology) : RaftGroups.observed(snapshot, topology);
+        var recovery = new RecoveryForecast(topology, new Plan.Source(topologyFile, loaded.hash()), snapshot);
         console.waits("the losses are tried");
         List<LossCase> losses = explainedLosses.stream()
                 .map(names -> parseLoss(topology, names))
                 .toList();
-        SurvivalTable table = SurvivalTable.of(topology, groups, snapshot != null, losses, maxFailures, recovery::of);
+        SurvivalTable table = SurvivalTable.of(
+                topology, groups, snapshot != null, losses, maxFailures, recovery::summarizeRecoveryFrom);
         console.print(
                 switch (format) {
                     case text ->
@@ -142,7 +145,7 @@ final class SimulateCommand extends AbstractCommand {
             return null;
         }
         try (var source = new LiveSource(connectionOptions.connection(), console, topology.topology())) {
-            return source.look();
+            return source.observe();
         }
     }
 
@@ -158,7 +161,7 @@ final class SimulateCommand extends AbstractCommand {
             } else if (allServers.contains(new ServerName(name))) {
                 servers.add(new ServerName(name));
             } else {
-                throw new UsageException(Messages.text(
+                throw new UsageException(Messages.format(
                         "--lose: the topology has no site or server `%s`; it has %s and %s.",
                         name, allSites, allServers));
             }

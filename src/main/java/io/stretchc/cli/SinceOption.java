@@ -6,7 +6,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,9 +27,9 @@ final class SinceOption {
                 && !snapshot.cluster().equals(topology.topology().backbone().name())) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot of --since is of the cluster " + Messages.of(snapshot.cluster())
+                    "The snapshot of --since is of the cluster " + Messages.quote(snapshot.cluster())
                             + ", but the topology is of "
-                            + Messages.of(topology.topology().backbone().name())
+                            + Messages.quote(topology.topology().backbone().name())
                             + "; give a snapshot of the same cluster.");
         }
         return snapshot;

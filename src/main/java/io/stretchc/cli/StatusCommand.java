@@ -7,7 +7,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.backups.store.BackupException;
-import io.stretchc.change.survival.Reserve;
+import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -131,7 +131,7 @@ final class StatusCommand extends AbstractCommand {
         Console console = context.console();
         Survey survey = source.survey(console, context.topology(), live);
         ClusterSnapshot snapshot = survey.snapshot();
-        LiveTopology current = context.topology().adopting(snapshot);
+        LiveTopology current = context.topology().withCurrentNames(snapshot);
         if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
             return ExitCode.REFUSED;
         }
@@ -141,8 +141,8 @@ final class StatusCommand extends AbstractCommand {
             Instant now = console.clock().now();
             console.print(MetricsStatus.render(
                     status,
-                    Reserve.of(current.topology(), snapshot),
-                    backups == null ? new TreeMap<>() : backups.upTo(snapshot, now),
+                    FaultTolerance.of(current.topology(), snapshot),
+                    backups == null ? new TreeMap<>() : backups.savedUntil(snapshot, now),
                     source.isLive() ? now : null));
         } else {
             console.print(render(console, status));
@@ -155,9 +155,9 @@ final class StatusCommand extends AbstractCommand {
         try {
             Survey survey = live.survey();
             ClusterSnapshot snapshot = survey.snapshot();
-            Census census = context.topology().adopting(snapshot).census(snapshot);
-            return census.twoClusters()
-                    ? renderFailure("refused", String.join(" ", CensusText.of(census)))
+            Census census = context.topology().withCurrentNames(snapshot).census(snapshot);
+            return census.hasForeignClusters()
+                    ? renderFailure("refused", String.join(" ", CensusText.describe(census)))
                     : render(context.console(), context.status(survey));
         } catch (QueryFault | CredentialsException e) {
             return renderFailure("out of reach", e.getMessage());
@@ -177,13 +177,14 @@ final class StatusCommand extends AbstractCommand {
             String clusterArguments) {
         ClusterStatus status(Survey survey) {
             ClusterSnapshot snapshot = survey.snapshot();
-            var next = RecommendationPresenter.next(console, topology, snapshot, clusterArguments);
-            return StatusReader.read(topology.adopting(snapshot).topology(), survey, baseline, clusterArguments, next);
+            var next = RecommendationPresenter.nextSteps(console, topology, snapshot, clusterArguments);
+            return StatusReader.read(
+                    topology.withCurrentNames(snapshot).topology(), survey, baseline, clusterArguments, next);
         }
     }
 
     private String renderFailure(String state, String reason) {
-        return format == Format.json ? JsonStatus.nothing(state, reason) : state + ": " + reason + "\n";
+        return format == Format.json ? JsonStatus.renderFailure(state, reason) : state + ": " + reason + "\n";
     }
 
     private String render(Console console, ClusterStatus status) {

@@ -1,9 +1,9 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.language.diag.NameSuggester;
+import io.stretchc.platform.text.Messages;
 import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -18,7 +18,7 @@ final class UsageErrorHandler implements CommandLine.IParameterExceptionHandler 
         PrintWriter err = command.getErr();
         String message = e instanceof UnmatchedArgumentException unmatched
                 ? describeUnmatched(unmatched.getUnmatched().get(0), command)
-                : Messages.sentence(String.valueOf(e.getMessage()));
+                : Messages.sanitizeSentence(String.valueOf(e.getMessage()));
         err.println("stretchc: " + message);
         boolean lacksSubcommand = !command.getSubcommands().isEmpty()
                 && command.getCommandSpec().positionalParameters().isEmpty()
@@ -35,18 +35,18 @@ final class UsageErrorHandler implements CommandLine.IParameterExceptionHandler 
     private static String describeUnmatched(String argument, CommandLine command) {
         if (argument.startsWith("-") && argument.length() > 1) {
             String option = argument.replaceFirst("=.*", "");
-            return "There is no option " + Messages.of(option) + "."
-                    + Nearest.question(
+            return "There is no option " + Messages.quote(option) + "."
+                    + NameSuggester.didYouMean(
                             option, command.getCommandSpec().optionsMap().keySet());
         }
         if (command.getSubcommands().isEmpty()) {
-            return Messages.of(argument) + " is an unexpected argument.";
+            return Messages.quote(argument) + " is an unexpected argument.";
         }
         String suggestion = guessCommand(argument, command)
                 .map(guess -> " Did you mean `" + guess + "`?")
-                .orElseGet(() ->
-                        Nearest.question(argument, command.getSubcommands().keySet()));
-        return "There is no command " + Messages.of(argument) + "." + suggestion;
+                .orElseGet(() -> NameSuggester.didYouMean(
+                        argument, command.getSubcommands().keySet()));
+        return "There is no command " + Messages.quote(argument) + "." + suggestion;
     }
 
     /** Recognises common mistakes that are not misspellings. */
@@ -55,7 +55,7 @@ final class UsageErrorHandler implements CommandLine.IParameterExceptionHandler 
             return Optional.of("validate");
         }
         if (argument.matches(".+\\.ya?ml")) {
-            return Optional.of("plan " + ShownWord.of(argument));
+            return Optional.of("plan " + DisplayedArgument.quote(argument));
         }
         CommandLine lab = command.getSubcommands().get("lab");
         if (lab != null && lab.getSubcommands().containsKey(argument)) {

@@ -8,9 +8,9 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CheckContext;
-import io.stretchc.cluster.status.Configurations;
+import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Finding;
-import io.stretchc.cluster.status.Invariants;
+import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.nats.CredentialsException;
@@ -81,14 +81,14 @@ final class VerifyCommand extends AbstractCommand {
             throws QueryFault, CredentialsException {
         ClusterSnapshot baseline = since.read(console, declared);
         ClusterSnapshot snapshot = source.survey(console, declared, live).snapshot();
-        Configurations configurations = RunningSettings.of(declared, snapshot, configFiles, console);
+        ConfigComparison configurations = RunningSettings.of(declared, snapshot, configFiles, console);
         ClusterSnapshot previous = null;
         for (int observations = 1; ; observations++) {
-            LiveTopology current = declared.adopting(snapshot);
+            LiveTopology current = declared.withCurrentNames(snapshot);
             if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
                 return ExitCode.REFUSED;
             }
-            List<Finding> findings = Invariants.judge(
+            List<Finding> findings = HealthChecks.evaluateInvariants(
                     new CheckContext(current.topology(), snapshot, previous, baseline, configurations));
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
@@ -107,11 +107,11 @@ final class VerifyCommand extends AbstractCommand {
             String clusterArguments) {
         ReplacementResolver.of(declared.topology(), snapshot).notes().forEach(console::say);
         var view = VerifyView.of(declared.topology(), findings);
-        format.print(console, view::json, view::text);
+        format.print(console, view::renderJson, view::renderText);
         if (format == ViewFormat.text) {
-            LiveTopology current = declared.adopting(snapshot);
+            LiveTopology current = declared.withCurrentNames(snapshot);
             current.findFailbackAdvice(snapshot, clusterArguments).ifPresent(console::say);
-            if (source.isLive() && Invariants.needPlan(current.topology(), snapshot)) {
+            if (source.isLive() && HealthChecks.needsPlan(current.topology(), snapshot)) {
                 console.say("Next: stretchc status " + clusterArguments);
             }
         }
@@ -121,6 +121,6 @@ final class VerifyCommand extends AbstractCommand {
 
     private static boolean hasTransientViolation(List<Finding> findings) {
         return findings.stream()
-                .anyMatch(f -> f.verdict() != Verdict.HOLDS && f.invariant().moving());
+                .anyMatch(f -> f.verdict() != Verdict.HOLDS && f.invariant().canBeTransient());
     }
 }

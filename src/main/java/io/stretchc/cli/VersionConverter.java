@@ -1,8 +1,8 @@
 package io.stretchc.cli;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -12,7 +12,7 @@ final class VersionConverter implements ITypeConverter<ServerVersion> {
     public ServerVersion convert(String value) {
         ServerVersion version = ServerVersion.parse(value)
                 .orElseThrow(() -> new TypeConversionException("`" + value + "` is not a version such as 2.12.15"));
-        if (KnownReleases.skips(version)) {
+        if (KnownVersions.wasSkipped(version)) {
             throw new TypeConversionException(describeSkipped(version));
         }
         return version;
@@ -21,6 +21,6 @@ final class VersionConverter implements ITypeConverter<ServerVersion> {
     /** Describes a version number that was never released, and names its neighbours. */
     static String describeSkipped(ServerVersion version) {
         return "nats-server " + version + " was never released; the releases next to it are "
-                + Messages.all(KnownReleases.nextTo(version));
+                + Messages.quoteAll(KnownVersions.neighboursOf(version));
     }
 }

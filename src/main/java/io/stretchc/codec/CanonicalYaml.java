@@ -2,7 +2,7 @@ package io.stretchc.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -77,6 +77,6 @@ public final class CanonicalYaml {
 
     private static String quoteIfNeeded(String text) {
         boolean plain = PLAIN_WORD.matcher(text).matches() && !RESERVED_WORDS.contains(text.toLowerCase(Locale.ROOT));
-        return plain ? text : Messages.json(text);
+        return plain ? text : Messages.quoteAsJson(text);
     }
 }

@@ -3,7 +3,7 @@ package io.stretchc.codec;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Inline;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.json.WireNames;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a record component declares about its stored form, with the defaults of {@link Key} filled in. The mapper, the
+ * What a record component declares about its stored form, with the defaults of {@link Stored} filled in. The mapper, the
  * validation and the generated JSON schemas all read it from here.
  *
  * @param key the wire name; empty for an inline record, which has no key of its own
@@ -60,7 +60,7 @@ public record StoredField(
     private static StoredField of(RecordComponent component) {
         String key = component.getType().isAnnotationPresent(Inline.class) ? "" : WireNames.of(component);
         boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-        Key declared = component.getAnnotation(Key.class);
+        Stored declared = component.getAnnotation(Stored.class);
         boolean present = declared != null;
         return new StoredField(
                 component,
@@ -68,8 +68,8 @@ public record StoredField(
                 nullable,
                 present && declared.optional(),
                 present && declared.mayBeEmpty(),
-                present && declared.json(),
-                present && declared.passing(),
+                present && declared.isRawJson(),
+                present && declared.isVolatile(),
                 present ? declared.prefix() : "",
                 present && !declared.pattern().isEmpty() ? Pattern.compile(declared.pattern()) : null);
     }

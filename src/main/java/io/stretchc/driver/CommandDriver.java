@@ -1,16 +1,16 @@
 package io.stretchc.driver;
 
-import static io.stretchc.recovery.steps.Trait.SPARES_OLDER_SERVERS;
+import static io.stretchc.recovery.steps.Trait.COMPATIBLE_WITH_OLDER_SERVERS;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
@@ -93,7 +93,7 @@ public record CommandDriver(
         }
         ServerModel model = findServer(action.server(), action.role()).orElseThrow();
         if (!emptyStores.confirms(action, model)) {
-            return new Outcome.Failed(Messages.text("""
+            return new Outcome.Failed(Messages.format("""
                     `%s` was not started: nobody has confirmed that its store `%s` on `%s` is empty. Rename the store if
                     it has any files, and give `--stores-empty`.""", model.name(), model.storeDir(), model.host()));
         }
@@ -184,7 +184,7 @@ public record CommandDriver(
     /** Predicts a manual step, or a failure because a program or a compiled configuration is missing. */
     @Override
     public Optional<Outcome> foreseen(Action action) {
-        if (!action.copies().isEmpty() && !copies()) {
+        if (!action.serversToCopy().isEmpty() && !copies()) {
             return Optional.empty(); // the approval asks the operator about manual copies
         }
         Optional<String> reason = findManualReason(action);
@@ -199,7 +199,7 @@ public record CommandDriver(
                 return Optional.of(new Outcome.Failed(describeMissingProgram(program)));
             }
         }
-        boolean needsFile = action.retags() != null
+        boolean needsFile = action.retaggedServer() != null
                 || commands.stream()
                         .flatMap(command -> command.template().stream())
                         .anyMatch(word -> word.contains("{config}"));
@@ -209,9 +209,9 @@ public record CommandDriver(
 
     /** Returns the commands that an action needs, in the order in which they run, whether or not they are declared. */
     private List<LifecycleCommand> commandsFor(Action action) {
-        boolean restarts = action.restarts() != null;
-        boolean starts = action.starts() != null;
-        boolean changesFile = action.retags() != null;
+        boolean restarts = action.restartedServer() != null;
+        boolean starts = action.startedServer() != null;
+        boolean changesFile = action.retaggedServer() != null;
         // A standby that only votes starts with the binary that its host has, so that a failover is not delayed.
         boolean startsDataServer =
                 starts && action.role() != null && !action.role().votesOnly();
@@ -221,10 +221,10 @@ public record CommandDriver(
                 || (startsDataServer && !lifecycle.install().isEmpty())) {
             commands.add(new LifecycleCommand("install", lifecycle.install()));
         }
-        if (restarts && (changesFile || action.is(SPARES_OLDER_SERVERS))) {
+        if (restarts && (changesFile || action.is(COMPATIBLE_WITH_OLDER_SERVERS))) {
             commands.add(new LifecycleCommand("deploy", lifecycle.deploy()));
         }
-        if (restarts || action.stops() != null) {
+        if (restarts || action.stoppedServer() != null) {
             commands.add(new LifecycleCommand("stop", lifecycle.stop()));
         }
         if (action.needsEmptyStore() && !lifecycle.setAside().isEmpty()) {
@@ -236,7 +236,7 @@ public record CommandDriver(
         if (changesFile && !restarts) {
             commands.add(new LifecycleCommand("reload", lifecycle.reload()));
         }
-        if (!action.copies().isEmpty()) {
+        if (!action.serversToCopy().isEmpty()) {
             commands.add(new LifecycleCommand("copy", lifecycle.copy()));
         }
         return commands;
@@ -253,19 +253,19 @@ public record CommandDriver(
         }
         Optional<ServerModel> model = findServer(serverOf(action), action.role());
         if (model.isEmpty()) {
-            return Optional.of(Messages.text("""
+            return Optional.of(Messages.format("""
                     the topology does not have `%s`, and so not its host; a plan that is made with `--from OLD` takes it from the
                     topology before""", serverOf(action)));
         }
-        boolean isStandbyOnSharedHost = model.get().role() != Role.SERVER && cluster.besideAnother(model.get());
-        return lifecycle.onePerHost() && isStandbyOnSharedHost
+        boolean isStandbyOnSharedHost = model.get().role() != Role.SERVER && cluster.sharesHost(model.get());
+        return lifecycle.assumesOneServerPerHost() && isStandbyOnSharedHost
                 ? Optional.of("the commands of `lifecycle` do not say which server of a host they mean; add `{server}`")
                 : Optional.empty();
     }
 
     private static ServerName serverOf(Action action) {
         return Objects.requireNonNullElseGet(
-                action.server(), () -> action.copies().get(0));
+                action.server(), () -> action.serversToCopy().get(0));
     }
 
     private Outcome execute(Action action, Supplier<Outcome> manualFallback) {
@@ -288,7 +288,7 @@ public record CommandDriver(
             return fileOutcome;
         }
         ServerVersion targetVersion = Objects.requireNonNullElse(action.installs(), version);
-        Duration timeout = action.copies().isEmpty() ? COMMAND_TIMEOUT : COPY_TIMEOUT;
+        Duration timeout = action.serversToCopy().isEmpty() ? COMMAND_TIMEOUT : COPY_TIMEOUT;
         var commandLines = new ArrayList<String>();
         for (LifecycleCommand command : commandsFor(action)) {
             Outcome outcome = runCommand(command, model, targetVersion, timeout);
@@ -302,7 +302,7 @@ public record CommandDriver(
     }
 
     private Path configFile(ServerModel model) {
-        return configDirectory.resolve(cluster.directory()).resolve(model.file());
+        return configDirectory.resolve(cluster.directory()).resolve(model.configPath());
     }
 
     /** Finds a server by name. A stand-in has the name of its original, so the one with the given role is preferred. */
@@ -321,7 +321,7 @@ public record CommandDriver(
     }
 
     private static String describeMissingProgram(String program) {
-        return "The command " + Messages.of(program)
+        return "The command " + Messages.quote(program)
                 + " of `lifecycle` cannot be run. Check that it exists and is executable.";
     }
 
@@ -363,7 +363,7 @@ public record CommandDriver(
             case TIMED_OUT ->
                 failed(command, output.tail(result), "did not end within " + timeout.toMinutes() + " minutes");
             case EXITED ->
-                result.ok()
+                result.isSuccess()
                         ? new Outcome.Acted(command)
                         : failed(command, output.tail(result), "exited with code " + result.exitCode());
         };

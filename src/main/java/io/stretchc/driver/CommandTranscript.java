@@ -1,8 +1,8 @@
 package io.stretchc.driver;
 
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.Secrets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,7 @@ final class CommandTranscript {
     CommandTranscript(Map<String, String> environment, Collection<String> secretVariables) {
         secretValues = environment.entrySet().stream()
                 .filter(variable ->
-                        secretVariables.contains(variable.getKey()) || Secrets.namesSecret(variable.getKey()))
+                        secretVariables.contains(variable.getKey()) || Secrets.isSecretKey(variable.getKey()))
                 .map(Map.Entry::getValue)
                 .filter(value -> value.length() >= MIN_SECRET_LENGTH)
                 .sorted(Comparator.comparingInt(String::length).reversed())
@@ -52,7 +52,7 @@ final class CommandTranscript {
     }
 
     String commandLine(List<String> words) {
-        return Messages.shown(redact(String.join(" ", words)));
+        return Messages.escapeControls(redact(String.join(" ", words)));
     }
 
     /** The last lines of standard output, then those of standard error, each indented and with its line break. */
@@ -72,7 +72,7 @@ final class CommandTranscript {
 
     private static String printable(String line) {
         String end = line.length() > MAX_LINE_LENGTH ? "..." + line.substring(line.length() - MAX_LINE_LENGTH) : line;
-        return Messages.shown(end.replace('\t', ' ').stripTrailing());
+        return Messages.escapeControls(end.replace('\t', ' ').stripTrailing());
     }
 
     private String redact(String text) {
@@ -106,6 +106,6 @@ final class CommandTranscript {
     private static boolean assignsSecret(MatchResult assignment) {
         String name = assignment.group(1).replace('-', '_');
         boolean quoted = assignment.group(2).startsWith("\"");
-        return Secrets.namesSecret(name) && (quoted || !name.equalsIgnoreCase("key"));
+        return Secrets.isSecretKey(name) && (quoted || !name.equalsIgnoreCase("key"));
     }
 }

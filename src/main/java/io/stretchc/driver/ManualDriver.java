@@ -79,12 +79,12 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
 
     @Override
     public Outcome reload(ServerName server) {
-        return manualStep(instructionsFor(action -> server.equals(action.retags())));
+        return manualStep(instructionsFor(action -> server.equals(action.retaggedServer())));
     }
 
     @Override
     public Outcome copy(ServerName server) {
-        return manualStep(instructionsFor(action -> action.copies().contains(server)));
+        return manualStep(instructionsFor(action -> action.serversToCopy().contains(server)));
     }
 
     private static Outcome manualStep(String text) {

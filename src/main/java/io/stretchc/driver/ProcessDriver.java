@@ -6,10 +6,10 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -52,16 +52,16 @@ public record ProcessDriver(
                 return ServerFile.missingFailure(server.configuration());
             }
             if (isRunning(server)) {
-                return new Outcome.Acted(Messages.of(action.server()) + " is running already.");
+                return new Outcome.Acted(Messages.quote(action.server()) + " is running already.");
             }
             if (action.blank() && !isEmptyDirectory(server.store())) {
-                return new Outcome.Failed("The store of " + Messages.of(action.server()) + ", " + server.store()
+                return new Outcome.Failed("The store of " + Messages.quote(action.server()) + ", " + server.store()
                         + ", must be empty, but is not. Move it away.");
             }
             prepareLog(server);
             startProcess(server);
             return new Outcome.Acted(
-                    "started " + Messages.of(action.server()) + "; its output goes to " + server.log() + ".");
+                    "started " + Messages.quote(action.server()) + "; its output goes to " + server.log() + ".");
         });
     }
 
@@ -80,13 +80,13 @@ public record ProcessDriver(
 
     @Override
     public Optional<Outcome> foreseen(Action action) {
-        ServerName server = action.starts() == null ? action.retags() : action.starts();
+        ServerName server = action.startedServer() == null ? action.retaggedServer() : action.startedServer();
         if (server == null || formerConfigurations.containsKey(server)) {
             return Optional.empty();
         }
         Role role = Objects.requireNonNullElse(action.role(), Role.SERVER);
         Path file = serversNamed(server)
-                .filter(s -> action.starts() == null || s.role() == role)
+                .filter(s -> action.startedServer() == null || s.role() == role)
                 .map(LocalServer::configuration)
                 .filter(Files::isRegularFile)
                 .findFirst()
@@ -109,7 +109,7 @@ public record ProcessDriver(
     @Override
     public Outcome stop(StopServer action) {
         ServerModel undeclared =
-                ServerModel.former(action.server(), action.role(), new SiteName(cluster.name()), "", "");
+                ServerModel.undeclared(action.server(), action.role(), new SiteName(cluster.name()), "", "");
         return applyOperation(
                 findServer(action.server(), action.role()).orElseGet(() -> toLocalServer(undeclared)), server -> {
                     boolean wasRunning = !Processes.kill(List.of(server)).isEmpty();
@@ -117,8 +117,8 @@ public record ProcessDriver(
                             .ifPresent(text -> ServerFile.deleteIfUnedited(server.configuration(), text));
                     return new Outcome.Acted(
                             wasRunning
-                                    ? "stopped " + Messages.of(action.server()) + "."
-                                    : Messages.of(action.server()) + " is not running on this machine.");
+                                    ? "stopped " + Messages.quote(action.server()) + "."
+                                    : Messages.quote(action.server()) + " is not running on this machine.");
                 });
     }
 
@@ -129,25 +129,25 @@ public record ProcessDriver(
                 return ServerFile.missingFailure(server.configuration());
             }
             prepareLog(server);
-            if (!Processes.end(server) && isReachable) {
-                return new Outcome.Failed(Messages.text(
+            if (!Processes.terminate(server) && isReachable) {
+                return new Outcome.Failed(Messages.format(
                         "`%s` is not running on this machine with the configuration %s, so it cannot be restarted from"
                                 + " here. Restart it where it runs.",
                         server.name(), server.configuration()));
             }
             startProcess(server);
-            return new Outcome.Acted("restarted " + Messages.of(action.server()) + ".");
+            return new Outcome.Acted("restarted " + Messages.quote(action.server()) + ".");
         });
     }
 
     @Override
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), server -> {
-            LocalServer before = server.on(action.from(), binaries.of(action.from()));
-            LocalServer after = server.on(action.to(), binaries.of(action.to()));
+            LocalServer before = server.withVersion(action.from(), binaries.of(action.from()));
+            LocalServer after = server.withVersion(action.to(), binaries.of(action.to()));
             prepareLog(after);
-            if (!Processes.end(before) && isReachable) {
-                return new Outcome.Failed(Messages.text(
+            if (!Processes.terminate(before) && isReachable) {
+                return new Outcome.Failed(Messages.format(
                         "`%s` is not running on this machine with nats-server %s and the configuration %s, so it cannot"
                                 + " be upgraded from here. Upgrade it where it runs.",
                         server.name(), action.from(), server.configuration()));
@@ -157,7 +157,7 @@ public record ProcessDriver(
             }
             startProcess(after);
             return new Outcome.Acted(
-                    "restarted " + Messages.of(action.server()) + " with nats-server " + action.to() + ".");
+                    "restarted " + Messages.quote(action.server()) + " with nats-server " + action.to() + ".");
         });
     }
 
@@ -166,8 +166,8 @@ public record ProcessDriver(
         Optional<LocalServer> found =
                 serversNamed(name).filter(ProcessDriver::isRunning).findFirst();
         if (found.isEmpty()) {
-            return new Outcome.Failed(Messages.of(name) + " is not running on this machine with a configuration from "
-                    + configDirectory + "." + remedy);
+            return new Outcome.Failed(Messages.quote(name)
+                    + " is not running on this machine with a configuration from " + configDirectory + "." + remedy);
         }
         LocalServer server = found.get();
         Optional.ofNullable(formerConfigurations.get(name))
@@ -176,13 +176,13 @@ public record ProcessDriver(
     }
 
     private static boolean isRunning(LocalServer server) {
-        return !Processes.of(List.of(server)).isEmpty();
+        return !Processes.findRunning(List.of(server)).isEmpty();
     }
 
     private Outcome withServer(ServerName name, Role role, ServerOperation operation) {
         return findServer(name, role)
                 .map(server -> applyOperation(server, operation))
-                .orElseGet(() -> new Outcome.Failed(Messages.text("The topology has no server `%s`.", name)));
+                .orElseGet(() -> new Outcome.Failed(Messages.format("The topology has no server `%s`.", name)));
     }
 
     private static Outcome applyOperation(LocalServer server, ServerOperation operation) {
@@ -191,7 +191,7 @@ public record ProcessDriver(
         } catch (LocalServerException e) {
             return new Outcome.Failed(e.getMessage());
         } catch (IOException e) {
-            return new Outcome.Failed("The store or the log of " + Messages.of(server.name())
+            return new Outcome.Failed("The store or the log of " + Messages.quote(server.name())
                     + " cannot be used. Check the permissions and the free space.");
         }
     }
@@ -200,7 +200,7 @@ public record ProcessDriver(
     private Optional<LocalServer> findServer(ServerName name, Role role) {
         List<LocalServer> all =
                 serversNamed(name).filter(s -> s.matches(name, role)).toList();
-        return Processes.of(all).keySet().stream()
+        return Processes.findRunning(all).keySet().stream()
                 .findFirst()
                 .or(() -> all.stream().filter(s -> s.role() == role).findFirst());
     }
@@ -219,7 +219,7 @@ public record ProcessDriver(
                 model.site(),
                 version,
                 binary,
-                root.resolve(model.file()),
+                root.resolve(model.configPath()),
                 Path.of(model.storeDir()).toAbsolutePath(),
                 root.resolveSibling(root.getFileName() + ".logs").resolve(model.name() + ".log"),
                 model.host(),

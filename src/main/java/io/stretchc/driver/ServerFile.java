@@ -3,9 +3,9 @@ package io.stretchc.driver;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.compile.TagsLine;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.io.IOException;
@@ -25,8 +25,8 @@ public final class ServerFile {
         return edit(
                 file,
                 server,
-                text -> TagsLine.changed(text, tags),
-                "the tags of " + Messages.of(server) + " in " + file + " are " + Messages.all(tags) + ".");
+                text -> TagsLine.withTags(text, tags),
+                "the tags of " + Messages.quote(server) + " in " + file + " are " + Messages.quoteAll(tags) + ".");
     }
 
     /** Returns the failure for a configuration file that does not exist. */
@@ -52,7 +52,7 @@ public final class ServerFile {
     /** Deletes the file of a removed server, unless it was edited in more than its tags. */
     static void deleteIfUnedited(Path file, String formerText) {
         try {
-            if (TagsLine.changed(Files.readString(file), List.of()).equals(TagsLine.changed(formerText, List.of()))) {
+            if (TagsLine.withTags(Files.readString(file), List.of()).equals(TagsLine.withTags(formerText, List.of()))) {
                 Files.delete(file);
             }
         } catch (IOException e) {
@@ -98,6 +98,6 @@ public final class ServerFile {
 
     @FormatMethod
     private static Outcome.Failed failed(@FormatString String message, @Nullable Object... values) {
-        return new Outcome.Failed(Messages.text(message, values));
+        return new Outcome.Failed(Messages.format(message, values));
     }
 }

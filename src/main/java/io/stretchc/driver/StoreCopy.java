@@ -1,11 +1,11 @@
 package io.stretchc.driver;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.FileHash;
 import io.stretchc.platform.system.OwnerOnly;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ final class StoreCopy {
     /** The store is not what a running server leaves on disk, so a copy of it would be worthless. */
     static final class UnusableStoreException extends IOException {
         UnusableStoreException(Path path, String problem) {
-            super(Messages.shown(path.toString()) + " " + problem);
+            super(Messages.escapeControls(path.toString()) + " " + problem);
         }
     }
 
@@ -56,17 +56,17 @@ final class StoreCopy {
     static Outcome copyAndReport(ServerName server, Path store, Path copies) {
         Path target = copies.resolve(server.text());
         try {
-            return new Outcome.Acted("The store of " + Messages.of(server) + " was copied to " + target + ": "
+            return new Outcome.Acted("The store of " + Messages.quote(server) + " was copied to " + target + ": "
                     + copy(store, target) + ".");
         } catch (FileAlreadyExistsException e) {
-            return new Outcome.Failed("The store of " + Messages.of(server) + " was not copied, since " + target
+            return new Outcome.Failed("The store of " + Messages.quote(server) + " was not copied, since " + target
                     + " exists already. Name another directory with `--copies`.");
         } catch (UnusableStoreException e) {
-            return new Outcome.Failed("The store of " + Messages.of(server) + " was not copied: " + e.getMessage()
+            return new Outcome.Failed("The store of " + Messages.quote(server) + " was not copied: " + e.getMessage()
                     + ". Copy the directory that the server uses yourself, then run apply with `--copies-made`.");
         } catch (IOException e) {
-            return new Outcome.Failed("The store of " + Messages.of(server) + " cannot be copied to " + copies + ": "
-                    + Messages.sentence(String.valueOf(e.getMessage()))
+            return new Outcome.Failed("The store of " + Messages.quote(server) + " cannot be copied to " + copies + ": "
+                    + Messages.sanitizeSentence(String.valueOf(e.getMessage()))
                     + ". Check its free space and its permissions, or name another directory with `--copies`.");
         }
     }
@@ -158,7 +158,7 @@ final class StoreCopy {
             return; // deleted by the server
         }
         Path copy = Files.createFile(targetOf(file), OwnerOnly.file());
-        MessageDigest sourceDigest = Sha256.begin();
+        MessageDigest sourceDigest = Sha256.newDigest();
         long length;
         try (var source = new DigestInputStream(in, sourceDigest);
                 var out = Files.newOutputStream(copy)) {

@@ -1,10 +1,10 @@
 package io.stretchc.importer;
 
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Place;
-import io.stretchc.compiler.conf.ConfBlock.Unset;
-import io.stretchc.compiler.conf.Numbers;
-import io.stretchc.language.diag.Secrets;
+import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
+import io.stretchc.compiler.conf.ConfNumbers;
+import io.stretchc.platform.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -46,19 +46,21 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
             return null;
         }
         return convertValue(
-                DURATIONS_IN_SECONDS.contains(name) ? Numbers.seconds(value) : value, owner, block.place(name));
+                DURATIONS_IN_SECONDS.contains(name) ? ConfNumbers.toSeconds(value) : value,
+                owner,
+                block.location(name));
     }
 
     /** URLs with credentials do not count here, because {@link #convertString} names them after their host. */
     private static boolean isSecretScalar(String name, @Nullable Object value) {
         if (value instanceof String text) {
-            boolean looksSecret = Secrets.looksSecret(text) && !isUrl(text);
-            return (Secrets.namesSecret(name) || looksSecret) && !Secrets.plainlyPublic(name, text);
+            boolean looksSecret = Secrets.looksLikeSecret(text) && !isUrl(text);
+            return (Secrets.isSecretKey(name) || looksSecret) && !Secrets.isPublicValue(name, text);
         }
-        return Secrets.namesSecret(name) && !(value instanceof ConfBlock) && !(value instanceof List);
+        return Secrets.isSecretKey(name) && !(value instanceof ConfBlock) && !(value instanceof List);
     }
 
-    private @Nullable Object convertValue(Object value, String owner, @Nullable Place location) {
+    private @Nullable Object convertValue(Object value, String owner, @Nullable Location location) {
         if (value instanceof ConfBlock block) {
             var map = new YamlMap();
             block.keySet().forEach(name -> map.putIfNotNull(name, convert(block, name, owner)));
@@ -70,13 +72,13 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
         if (value instanceof String text) {
             return convertString(text, location);
         }
-        if (value instanceof Unset variable) {
+        if (value instanceof UnresolvedVariable variable) {
             return secrets.registerVariable(variable.toString(), location, owner, "");
         }
         return value;
     }
 
-    private List<Object> convertList(List<?> list, String owner, @Nullable Place location) {
+    private List<Object> convertList(List<?> list, String owner, @Nullable Location location) {
         var items = new ArrayList<Object>();
         for (Object item : list) {
             String user = item instanceof ConfBlock block ? block.text("user") : null;
@@ -88,8 +90,8 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
         return items;
     }
 
-    private @Nullable Object convertString(String text, @Nullable Place location) {
-        if (!Secrets.looksSecret(text)) {
+    private @Nullable Object convertString(String text, @Nullable Location location) {
+        if (!Secrets.looksLikeSecret(text)) {
             return stringMapper.apply(text);
         }
         if (!isUrl(text)) {

@@ -70,7 +70,7 @@ public final class HelmChart {
     /** Returns the nats-server version, or null if the values do not set an image tag that reveals it. */
     @Nullable
     ServerVersion version() {
-        return Deployment.versionOfImage(
+        return DeploymentFile.versionOfImage(
                 "nats:" + values.at("/container/image/tag").asText());
     }
 

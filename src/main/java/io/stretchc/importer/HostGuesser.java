@@ -77,7 +77,9 @@ final class HostGuesser {
         List<String> routesToHost = allRoutes.stream()
                 .filter(route -> route.startsWith(hostPrefix) && route.indexOf(':', hostPrefix.length()) < 0)
                 .toList();
-        return routesToHost.size() != 1 || routesToHost.contains(ownRoute) ? null : HostPort.port(routesToHost.get(0));
+        return routesToHost.size() != 1 || routesToHost.contains(ownRoute)
+                ? null
+                : HostPort.parsePort(routesToHost.get(0));
     }
 
     boolean sharesHost(ServerConf server) {
@@ -88,11 +90,11 @@ final class HostGuesser {
 
     /** Returns the advertised host, or else the listen host unless all routes lead elsewhere. */
     private Optional<String> findStatedHost(ServerConf server) {
-        ConfBlock conf = server.meaning();
+        ConfBlock conf = server.settings();
         ConfBlock cluster = conf.block("cluster");
         for (String advertised : Arrays.asList(cluster.text("advertise"), conf.text("client_advertise"))) {
             if (advertised != null && !advertised.isEmpty() && isLiteral(advertised)) {
-                return Optional.of(HostPort.host(ServerConf.addressOf(advertised)));
+                return Optional.of(HostPort.parseHost(ServerConf.addressOf(advertised)));
             }
         }
         return Stream.of(cluster, conf)
@@ -106,7 +108,7 @@ final class HostGuesser {
         Pattern nameAsWord = Pattern.compile(
                 "(^|[^A-Za-z0-9])" + Pattern.quote(server.name()) + "([^A-Za-z0-9]|$)", Pattern.CASE_INSENSITIVE);
         List<String> hosts = allRoutes.stream()
-                .map(HostPort::host)
+                .map(HostPort::parseHost)
                 .filter(nameAsWord.asPredicate())
                 .distinct()
                 .toList();
@@ -125,7 +127,7 @@ final class HostGuesser {
         List<String> withOwnPort =
                 unlisted.stream().filter(route -> route.endsWith(portSuffix)).toList();
         List<String> candidates = withOwnPort.isEmpty() ? unlisted : withOwnPort;
-        return candidates.size() == 1 ? Optional.of(HostPort.host(candidates.get(0))) : Optional.empty();
+        return candidates.size() == 1 ? Optional.of(HostPort.parseHost(candidates.get(0))) : Optional.empty();
     }
 
     private void assignUnclaimedRoutes() {
@@ -140,7 +142,7 @@ final class HostGuesser {
                         .findFirst()
                         .orElseGet(() -> fallbackHost(server));
                 claimed.add(address);
-                recordGuess(server, HostPort.host(address));
+                recordGuess(server, HostPort.parseHost(address));
             }
         }
     }
@@ -162,11 +164,11 @@ final class HostGuesser {
         Map<String, List<ServerConf>> serversByClientAddress = servers.stream()
                 .filter(server -> !hostOf(server).isEmpty())
                 .collect(Collectors.groupingBy(
-                        server -> hostOf(server) + ":" + ServerConf.listenPort(server.meaning())));
+                        server -> hostOf(server) + ":" + ServerConf.listenPort(server.settings())));
         for (List<ServerConf> group : serversByClientAddress.values()) {
             if (group.size() > 1) {
                 for (ServerConf server : group) {
-                    String routeHost = ServerConf.listenHost(server.meaning().block("cluster"));
+                    String routeHost = ServerConf.listenHost(server.settings().block("cluster"));
                     boolean isDistinct = !isWildcard(routeHost) && !routeHost.equals(hostOf(server));
                     recordGuess(server, isDistinct ? routeHost : server.name());
                 }

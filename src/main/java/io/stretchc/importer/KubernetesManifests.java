@@ -2,8 +2,8 @@ package io.stretchc.importer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,13 +41,13 @@ final class KubernetesManifests {
     private static Optional<JsonNode> findNatsContainer(JsonNode workload) {
         return workload.at("/spec/template/spec/containers")
                 .valueStream()
-                .filter(Deployment::isNatsContainer)
+                .filter(DeploymentFile::isNatsContainer)
                 .findFirst();
     }
 
     /** Returns one server for each pod. Without any workload, each configuration that no other includes is a server. */
-    List<Deployment.Started> findServers(String file) throws ConfException {
-        var servers = new ArrayList<Deployment.Started>();
+    List<DeploymentFile.DeployedServer> findServers(String file) throws ConfException {
+        var servers = new ArrayList<DeploymentFile.DeployedServer>();
         for (JsonNode workload : workloads) {
             JsonNode container = findNatsContainer(workload).orElseThrow();
             String name = workload.at("/metadata/name").asText("nats");
@@ -62,7 +62,7 @@ final class KubernetesManifests {
                 if (name.endsWith(".conf")
                         && files.values().stream()
                                 .noneMatch(t -> include.matcher(t).find())) {
-                    servers.add(new Deployment.Started(
+                    servers.add(new DeploymentFile.DeployedServer(
                             name, text, null, files, new TreeMap<>(), ServerCommandLine.EMPTY, null));
                 }
             }));
@@ -70,7 +70,7 @@ final class KubernetesManifests {
         return servers;
     }
 
-    private Deployment.Started readPod(String file, JsonNode container, String name) throws ConfException {
+    private DeploymentFile.DeployedServer readPod(String file, JsonNode container, String name) throws ConfException {
         var environment = new TreeMap<>(Map.of("HOSTNAME", name));
         for (JsonNode variable : container.path("env")) {
             boolean isPodName =
@@ -80,7 +80,7 @@ final class KubernetesManifests {
                 environment.put(variable.path("name").asText(), value);
             }
         }
-        List<String> arguments = Deployment.serverArguments(container, "command", "args").stream()
+        List<String> arguments = DeploymentFile.serverArguments(container, "command", "args").stream()
                 .map(w -> VARIABLE.matcher(w)
                         .replaceAll(
                                 m -> Matcher.quoteReplacement(environment.getOrDefault(m.group(1), "$" + m.group(1)))))
@@ -88,17 +88,18 @@ final class KubernetesManifests {
         ServerCommandLine options = ServerCommandLine.parse(arguments);
         String path = options.configFile();
         ServerVersion version =
-                Deployment.versionOfImage(container.path("image").asText());
+                DeploymentFile.versionOfImage(container.path("image").asText());
         if (path == null) {
-            return new Deployment.Started(name, "", null, Map.of(), environment, options, version);
+            return new DeploymentFile.DeployedServer(name, "", null, Map.of(), environment, options, version);
         }
         String key = path.substring(path.lastIndexOf('/') + 1);
         for (SortedMap<String, String> files : configMaps) {
             if (files.containsKey(key)) {
-                return new Deployment.Started(name, files.get(key), null, files, environment, options, version);
+                return new DeploymentFile.DeployedServer(
+                        name, files.get(key), null, files, environment, options, version);
             }
         }
-        throw new ConfException(file, Messages.text("""
+        throw new ConfException(file, Messages.format("""
                 the pod `%s` reads `%s`, whose ConfigMap is not here. Put both into one file, with a line `---` between
                 them.""", name, path));
     }

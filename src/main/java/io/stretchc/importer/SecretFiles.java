@@ -7,10 +7,10 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.RouteLogin;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Setting;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The secrets that the servers of an imported topology need besides their configurations.
  *
- * @param texts the content of each file with secrets, by its path relative to {@code accounts.conf}
- * @param places for each of these files, where its secrets were found
- * @param kept the environment variables that the servers already have, each with the location that refers to it
- * @param wanted the environment variables that they lack, each with the location of its value; these need a restart
+ * @param contentByFile the content of each file with secrets, by its path relative to {@code accounts.conf}
+ * @param originsByFile for each of these files, where its secrets were found
+ * @param existingVariables the environment variables that the servers already have, each with the location that refers to it
+ * @param missingVariables the environment variables that they lack, each with the location of its value; these need a restart
  */
 public record SecretFiles(
-        SortedMap<String, String> texts,
-        SortedMap<String, String> places,
-        SortedMap<String, String> kept,
-        SortedMap<String, String> wanted) {
-    /** Stands for the credentials in the URL lists of {@link RouteLogin}. */
+        SortedMap<String, String> contentByFile,
+        SortedMap<String, String> originsByFile,
+        SortedMap<String, String> existingVariables,
+        SortedMap<String, String> missingVariables) {
+    /** Stands for the credentials in the URL lists of {@link RouteAuthorization}. */
     private static final String CREDENTIALS_PLACEHOLDER = "USER:PASSWORD@";
     /**
      * Collects the secrets that the compiled configurations refer to.
@@ -39,7 +39,10 @@ public record SecretFiles(
      * @param running the configurations that were imported
      */
     public static SecretFiles of(
-            TopologyImport.Imported imported, List<ServerConf> running, ClusterModel cluster, ConfigCompiler compiler) {
+            TopologyImporter.Imported imported,
+            List<ServerConf> running,
+            ClusterModel cluster,
+            ConfigCompiler compiler) {
         var files = new SecretFiles(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         imported.secrets().forEach((name, secret) -> {
             if (secret.setting() != null) {
@@ -52,8 +55,9 @@ public record SecretFiles(
         });
         files.assignVariables(null, compiler.accounts(cluster).text(), imported.secrets(), Map.of());
         for (ServerModel server : cluster.servers()) {
-            String file =
-                    server.extra().get("include") instanceof Setting.Text text ? server.named(text.value()) : null;
+            String file = server.extra().get("include") instanceof Setting.Text text
+                    ? server.expandPlaceholders(text.value())
+                    : null;
             String text = compiler.servers(cluster, server::equals).get(0).text();
             files.assignVariables(file, text, imported.secrets(), findUrlVariables(server, cluster, running));
         }
@@ -67,15 +71,16 @@ public record SecretFiles(
      */
     private void assignVariables(
             @Nullable String file, String text, Map<String, Secret> secrets, Map<String, String> urls) {
-        for (String name : SettingChanges.variables(SettingChanges.read(text, ""))) {
+        for (String name : SettingChanges.environmentVariables(SettingChanges.read(text, ""))) {
             Secret secret = secrets.get(name);
             String value = secret == null ? urls.get(name) : ConfText.quoted(secret.value());
             String location = secret == null ? "" : secret.location();
             if (secret != null && secret.isFromEnvironment()) {
-                kept.put(name, location);
+                existingVariables.put(name, location);
             } else if (file == null || value == null) {
                 boolean needsInnerQuotes = secret != null && !isReadAsString(secret.value());
-                wanted.put(name, location + (needsInnerQuotes ? ", with quotes inside: " + name + "='\"...\"'" : ""));
+                missingVariables.put(
+                        name, location + (needsInnerQuotes ? ", with quotes inside: " + name + "='\"...\"'" : ""));
             } else {
                 addToFile(file, name, value, location);
             }
@@ -85,7 +90,8 @@ public record SecretFiles(
     /** Returns whether nats-server reads a variable with this value as that string, and not as a number or a list. */
     private static boolean isReadAsString(String value) {
         try {
-            return value.equals(ConfReader.plain().read("", "value=" + value).get("value"));
+            return value.equals(
+                    ConfReader.standalone().read("", "value=" + value).get("value"));
         } catch (ConfException e) {
             return false;
         }
@@ -93,10 +99,10 @@ public record SecretFiles(
 
     private void addToFile(String file, String setting, String value, String location) {
         String line = setting + ": " + value + "\n";
-        if (!texts.getOrDefault(file, "").contains(line)) {
-            texts.merge(file, line, String::concat);
+        if (!contentByFile.getOrDefault(file, "").contains(line)) {
+            contentByFile.merge(file, line, String::concat);
             if (!location.isEmpty()) {
-                places.merge(file, location, (one, other) -> one + ", " + other);
+                originsByFile.merge(file, location, (one, other) -> one + ", " + other);
             }
         }
     }
@@ -105,23 +111,27 @@ public record SecretFiles(
     private static Map<String, String> findUrlVariables(
             ServerModel server, ClusterModel cluster, List<ServerConf> running) {
         var urls = new TreeMap<String, String>();
-        String routesVariable = RouteLogin.variable(server);
+        String routesVariable = RouteAuthorization.routesVariable(server);
         String routeCredentials = routesVariable == null ? null : findRouteCredentials(running);
         if (routesVariable != null && routeCredentials != null) {
             urls.put(
                     routesVariable,
-                    RouteLogin.form(cluster.routes()).replace(CREDENTIALS_PLACEHOLDER, routeCredentials));
+                    RouteAuthorization.urlListTemplate(cluster.routes())
+                            .replace(CREDENTIALS_PLACEHOLDER, routeCredentials));
         }
         if (cluster.gateway() != null) {
             cluster.gateway().clusters().forEach(remote -> {
-                String variable = RouteLogin.variable(server, remote.name());
+                String variable = RouteAuthorization.variable(server, remote.name());
                 String credentials = findCredentials(running.stream()
-                        .flatMap(s -> s.meaning().block("gateway").list("gateways").stream())
+                        .flatMap(s -> s.settings().block("gateway").list("gateways").stream())
                         .filter(g ->
                                 g instanceof ConfBlock block && remote.name().equals(block.get("name")))
                         .flatMap(g -> ((ConfBlock) g).list("urls").stream()));
                 if (variable != null && credentials != null) {
-                    urls.put(variable, RouteLogin.form(remote.hosts()).replace(CREDENTIALS_PLACEHOLDER, credentials));
+                    urls.put(
+                            variable,
+                            RouteAuthorization.urlListTemplate(remote.hosts())
+                                    .replace(CREDENTIALS_PLACEHOLDER, credentials));
                 }
             });
         }
@@ -134,8 +144,8 @@ public record SecretFiles(
      */
     static @Nullable String findRouteCredentials(List<ServerConf> running) {
         String fromUrls =
-                findCredentials(running.stream().flatMap(s -> s.meaning().block("cluster").list("routes").stream()));
-        ConfBlock authorization = running.get(0).meaning().block("cluster").block("authorization");
+                findCredentials(running.stream().flatMap(s -> s.settings().block("cluster").list("routes").stream()));
+        ConfBlock authorization = running.get(0).settings().block("cluster").block("authorization");
         String user = authorization.text("user");
         String password = authorization.text("password");
         if (fromUrls == null && user != null && password != null) {
@@ -146,7 +156,7 @@ public record SecretFiles(
 
     /** Percent-encodes a user name or password for a URL. */
     static String encodeForUrl(String text) {
-        return Messages.percent(text, "-._~");
+        return Messages.percentEncode(text, "-._~");
     }
 
     /** Returns {@code user:password@} from the first URL that has credentials, or null. */

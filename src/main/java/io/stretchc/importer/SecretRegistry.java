@@ -1,7 +1,7 @@
 package io.stretchc.importer;
 
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Place;
+import io.stretchc.compiler.conf.ConfBlock.Location;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -52,17 +52,17 @@ final class SecretRegistry {
      * @param owner whose secret it is, such as a user; the first part of a new variable's name
      */
     YamlMap registerVariable(ConfBlock block, String setting, String owner) {
-        return registerVariable(String.valueOf(block.get(setting)), block.place(setting), owner, setting);
+        return registerVariable(String.valueOf(block.get(setting)), block.location(setting), owner, setting);
     }
 
-    YamlMap registerVariable(String value, @Nullable Place location, String owner, String setting) {
+    YamlMap registerVariable(String value, @Nullable Location location, String owner, String setting) {
         return new YamlMap()
                 .add("env", register(preferredName(value, location, owner, setting), null, value, location));
     }
 
     /** Registers a user's password or token, and returns a reference to it: as a file of its own where possible. */
     YamlMap registerPassword(ConfBlock block, String setting, String owner) {
-        Place location = block.place(setting);
+        Location location = block.location(setting);
         String value = String.valueOf(block.get(setting));
         if (!usesFiles() || isFromEnvironment(value, location)) {
             return registerVariable(value, location, owner, setting);
@@ -99,7 +99,7 @@ final class SecretRegistry {
     }
 
     /** A variable that the configuration already refers to keeps its name. */
-    private static String preferredName(String value, @Nullable Place location, String owner, String setting) {
+    private static String preferredName(String value, @Nullable Location location, String owner, String setting) {
         if (VARIABLE_REFERENCE.matcher(value).matches()) {
             return value.substring(1);
         }
@@ -109,7 +109,7 @@ final class SecretRegistry {
 
     /** Returns the name of the secret, which has a numeric suffix if another secret has the preferred one. */
     private String register(
-            String preferredName, @Nullable String fileSetting, String value, @Nullable Place location) {
+            String preferredName, @Nullable String fileSetting, String value, @Nullable Location location) {
         String name = preferredName;
         for (int suffix = 2; isTakenByAnother(name, fileSetting, value); suffix++) {
             name = preferredName + "_" + suffix;
@@ -125,7 +125,7 @@ final class SecretRegistry {
         return existing != null && !(existing.value().equals(value) && Objects.equals(existing.setting(), fileSetting));
     }
 
-    private static boolean isFromEnvironment(String value, @Nullable Place location) {
-        return VARIABLE_REFERENCE.matcher(value).matches() || (location != null && location.outside());
+    private static boolean isFromEnvironment(String value, @Nullable Location location) {
+        return VARIABLE_REFERENCE.matcher(value).matches() || (location != null && location.fromEnvironment());
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.importer;
 
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Place;
+import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.platform.template.PackagedText;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -48,7 +48,7 @@ record ServerCommandLine(Map<String, String> options) {
 
     private static Map<String, Option> readOptionTable() {
         var options = new HashMap<String, Option>();
-        for (String line : PackagedText.table("release/options.txt").lines().toList()) {
+        for (String line : PackagedText.readTable("release/options.txt").lines().toList()) {
             List<String> columns = List.of(line.split(" +", -1));
             boolean isFlag = line.startsWith("+");
             var option = new Option(isFlag ? columns.get(0).substring(1) : columns.get(0), isFlag);
@@ -64,7 +64,7 @@ record ServerCommandLine(Map<String, String> options) {
     }
 
     /** Overrides the settings of a configuration with the options. */
-    void applyTo(ConfBlock conf, Place location) {
+    void applyTo(ConfBlock conf, Location location) {
         options.forEach((setting, text) -> {
             String[] path = setting.split("\\.", -1);
             boolean isTopLevel = path.length == 1;
@@ -84,7 +84,7 @@ record ServerCommandLine(Map<String, String> options) {
     }
 
     /** Applies {@code --cluster}, whose URL may contain the route credentials. */
-    private static void applyClusterUrl(ConfBlock cluster, String url, Place location) {
+    private static void applyClusterUrl(ConfBlock cluster, String url, Location location) {
         List.of("port", "host", "net").forEach(cluster::remove);
         cluster.put("listen", ServerConf.addressOf(url), location);
         String authority = url.replaceFirst("^[a-z-]+://", "");

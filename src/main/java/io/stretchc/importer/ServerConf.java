@@ -2,9 +2,9 @@ package io.stretchc.importer;
 
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Place;
-import io.stretchc.compiler.conf.ConfBlock.Unset;
-import io.stretchc.compiler.conf.ConfMeaning;
+import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
  * The configuration of a running server.
  *
  * @param file where it was read from; empty if the server reported it
- * @param named whether the configuration sets {@code server_name}; otherwise the name is a guess
- * @param meaning its settings, normalized by {@link ConfMeaning}
- * @param release the nats-server version; null if it is unknown
+ * @param hasExplicitName whether the configuration sets {@code server_name}; otherwise the name is a guess
+ * @param settings its settings, normalized by {@link ConfNormalizer}
+ * @param version the nats-server version; null if it is unknown
  * @param digest the digest that a server reports when it runs this file; null if it is unknown
  */
 public record ServerConf(
         String file,
         String name,
-        boolean named,
-        ConfBlock meaning,
-        @Nullable ServerVersion release,
+        boolean hasExplicitName,
+        ConfBlock settings,
+        @Nullable ServerVersion version,
         @Nullable String digest) {
     static final String ALL_INTERFACES = "0.0.0.0";
     /** Joins the files under {@code include}, where the reader lists those that it could not find. */
@@ -46,12 +46,12 @@ public record ServerConf(
         this(file, name, named, meaning, null, null);
     }
 
-    public ServerConf on(@Nullable ServerVersion version) {
-        return new ServerConf(file, name, named, meaning, version, digest);
+    public ServerConf withVersion(@Nullable ServerVersion version) {
+        return new ServerConf(file, name, hasExplicitName, settings, version, digest);
     }
 
     public ServerConf withDigest(@Nullable String newDigest) {
-        return new ServerConf(file, name, named, meaning, release, newDigest);
+        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest);
     }
 
     /** Normalizes a configuration. A server without {@code server_name} is named after its file. */
@@ -61,18 +61,18 @@ public record ServerConf(
 
     /** Normalizes a configuration, with a default name for a server without {@code server_name}. */
     public static ServerConf of(String file, String defaultName, ConfBlock conf) {
-        ConfBlock normalized = ConfMeaning.of(conf);
+        ConfBlock normalized = ConfNormalizer.normalize(conf);
         String name = normalized.text("server_name");
         return new ServerConf(file, name == null ? defaultName : name, name != null, normalized);
     }
 
     /** Wraps the settings that a server reported. They contain no users, permissions, secrets or certificate files. */
-    public static ServerConf reported(ConfBlock conf) {
+    public static ServerConf fromReport(ConfBlock conf) {
         return of("", conf);
     }
 
     /** Returns whether the server reported these settings, as opposed to their being read from a file. */
-    public boolean reported() {
+    public boolean isReported() {
         return file.isEmpty();
     }
 
@@ -80,42 +80,42 @@ public record ServerConf(
      * Returns the servers that run with this configuration. If it takes {@code server_name} from the environment, as in
      * a Kubernetes StatefulSet, that is one server for each route; otherwise it is this one.
      */
-    public List<ServerConf> servers() {
+    public List<ServerConf> expandToServers() {
         List<String> names = routes().stream()
                 .map(r -> r.replaceFirst("[.:].*", ""))
                 .filter(n -> n.matches("[A-Za-z][A-Za-z0-9_-]*"))
                 .distinct()
                 .toList();
-        return !(meaning.get("server_name") instanceof Unset) || names.size() < 2
+        return !(settings.get("server_name") instanceof UnresolvedVariable) || names.size() < 2
                 ? List.of(this)
                 : names.stream()
                         .map(n -> new ServerConf(
-                                file, n, /* named= */ true, meaning.with("server_name", n), release, null))
+                                file, n, /* named= */ true, settings.with("server_name", n), version, null))
                         .toList();
     }
 
     /** Returns whether a file looks like the main configuration of a server, and not like an included fragment. */
-    public static boolean runs(ConfBlock conf) {
+    public static boolean isServerConfiguration(ConfBlock conf) {
         return conf.keySet().stream().anyMatch(k -> SERVER_KEYS.contains(k.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the name of the cluster, or else that of the gateway; null if there is neither. */
     public @Nullable String cluster() {
-        String name = meaning.block("cluster").text("name");
-        return name == null ? meaning.block("gateway").text("name") : name;
+        String name = settings.block("cluster").text("name");
+        return name == null ? settings.block("gateway").text("name") : name;
     }
 
     /** Returns whether the server has routes or gateways, even if its cluster has no name. */
-    public boolean clustered() {
-        return meaning.containsKey("cluster") || meaning.containsKey("gateway");
+    public boolean isClustered() {
+        return settings.containsKey("cluster") || settings.containsKey("gateway");
     }
 
     /** Returns the environment variables that the configuration reads. */
-    public Set<String> environment() {
-        Set<String> names = SettingChanges.variables(meaning);
-        meaning.visit((parent, name, value) -> {
-            Place location = parent.place(name);
-            if (location != null && location.outside() && location.variable() != null) {
+    public Set<String> environmentVariables() {
+        Set<String> names = SettingChanges.environmentVariables(settings);
+        settings.visit((parent, name, value) -> {
+            Location location = parent.location(name);
+            if (location != null && location.fromEnvironment() && location.variable() != null) {
                 names.add(location.variable());
             }
         });
@@ -123,15 +123,15 @@ public record ServerConf(
     }
 
     /** Returns the files that the settings come from, and those that they refer to, such as certificates. */
-    public Set<String> files() {
-        return files(meaning);
+    public Set<String> referencedFiles() {
+        return referencedFiles(settings);
     }
 
     /** Returns the files that a configuration comes from or refers to. */
-    public static Set<String> files(ConfBlock configuration) {
+    public static Set<String> referencedFiles(ConfBlock configuration) {
         var files = new TreeSet<String>();
         configuration.visit((parent, name, value) -> {
-            Place location = parent.place(name);
+            Location location = parent.location(name);
             if (location != null) {
                 files.add(location.file());
             }
@@ -144,7 +144,7 @@ public record ServerConf(
 
     /** Returns the routes as {@code host:port}. */
     public List<String> routes() {
-        return addressesOf(meaning.block("cluster").list("routes"));
+        return addressesOf(settings.block("cluster").list("routes"));
     }
 
     static List<String> addressesOf(List<?> urls) {
@@ -153,13 +153,13 @@ public record ServerConf(
 
     /** Returns the port on which a block listens, or null. */
     static @Nullable Long listenPort(ConfBlock block) {
-        return HostPort.port(block.text("listen"));
+        return HostPort.parsePort(block.text("listen"));
     }
 
     /** Returns the host on which a block listens. */
     static String listenHost(ConfBlock block) {
         String listen = block.text("listen");
-        return listen == null ? ALL_INTERFACES : HostPort.host(listen);
+        return listen == null ? ALL_INTERFACES : HostPort.parseHost(listen);
     }
 
     /** Returns the {@code host:port} of a URL, without its scheme, credentials and path. */
@@ -183,17 +183,17 @@ public record ServerConf(
 
     /** Returns the port on which the server listens for routes. */
     long routePort() {
-        return Objects.requireNonNullElse(listenPort(meaning.block("cluster")), DEFAULT_ROUTE_PORT);
+        return Objects.requireNonNullElse(listenPort(settings.block("cluster")), DEFAULT_ROUTE_PORT);
     }
 
     /** Returns whether leaf nodes join a fixed account without credentials, which {@code leaf_listener} expresses. */
     boolean hasAnonymousLeafAccount() {
-        return meaning.block("leafnodes").block("authorization").keySet().equals(Set.of("account"));
+        return settings.block("leafnodes").block("authorization").keySet().equals(Set.of("account"));
     }
 
     /** Replaces the server's name in a value by its placeholder, so that several servers can share the value. */
     String insertPlaceholder(String value) {
-        if (!named || name.length() < 2) {
+        if (!hasExplicitName || name.length() < 2) {
             return value;
         }
         return value.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(name) + "(?![A-Za-z0-9])", "{server}");

@@ -29,7 +29,7 @@ record ServerImporter(
     private static final String DEFAULT_STORE_DIR = "/tmp/nats";
 
     YamlMap importServer(ServerConf server) {
-        ConfBlock conf = server.meaning();
+        ConfBlock conf = server.settings();
         var settings = new YamlMap().add("host", hosts.hostOf(server));
         String listenHost = ServerConf.listenHost(conf);
         if (!listenHost.equals(ServerConf.ALL_INTERFACES)) {
@@ -40,8 +40,8 @@ record ServerImporter(
         }
         settings.put("ports", importPorts(server));
         String monitorAddress = conf.text("http");
-        if (monitorAddress != null && HostPort.port(monitorAddress) != null) { // the port may be a variable
-            settings.put("monitor_listen", HostPort.host(monitorAddress));
+        if (monitorAddress != null && HostPort.parsePort(monitorAddress) != null) { // the port may be a variable
+            settings.put("monitor_listen", HostPort.parseHost(monitorAddress));
         }
         if (!conf.containsKey("jetstream")) {
             settings.put("jetstream", false);
@@ -55,13 +55,13 @@ record ServerImporter(
     }
 
     private YamlMap importPorts(ServerConf server) {
-        ConfBlock conf = server.meaning();
+        ConfBlock conf = server.settings();
         Long publishedPort = hosts.findPublishedPort(server);
         String monitorAddress = conf.text("http");
         return new YamlMap()
                 .add("client", ServerConf.listenPort(conf))
                 .add("cluster", publishedPort == null ? ServerConf.listenPort(conf.block("cluster")) : publishedPort)
-                .add("monitor", monitorAddress == null ? conf.get("http_port") : HostPort.port(monitorAddress))
+                .add("monitor", monitorAddress == null ? conf.get("http_port") : HostPort.parsePort(monitorAddress))
                 .add("leaf", ServerConf.listenPort(conf.block("leafnodes")))
                 .add("gateway", ServerConf.listenPort(conf.block("gateway")))
                 .add("websocket", ServerConf.listenPort(conf.block("websocket")))
@@ -70,8 +70,8 @@ record ServerImporter(
 
     /** Spells out the default of nats-server, unless other servers on the host would get the same directory. */
     private @Nullable String importStoreDir(ServerConf server) {
-        ConfBlock jetStream = server.meaning().block("jetstream");
-        if (server.meaning().containsKey("jetstream")
+        ConfBlock jetStream = server.settings().block("jetstream");
+        if (server.settings().containsKey("jetstream")
                 && !jetStream.containsKey("store_dir")
                 && !hosts.sharesHost(server)) {
             return DEFAULT_STORE_DIR;
@@ -97,14 +97,14 @@ record ServerImporter(
     /** Returns the tags without the unique tag that the compiler derives from the server's name. */
     private List<Object> importTags(ServerConf server) {
         String generatedTag = uniquePrefix + server.name();
-        var tags = new ArrayList<Object>(server.meaning().list("server_tags"));
+        var tags = new ArrayList<Object>(server.settings().list("server_tags"));
         tags.removeIf(tag -> !uniquePrefix.isEmpty() && tag.toString().equalsIgnoreCase(generatedTag));
         return tags;
     }
 
     /** Returns whether every listener advertises the host and its own port, as with {@code advertise: true}. */
     private boolean advertisesOwnAddresses(ServerConf server) {
-        ConfBlock conf = server.meaning();
+        ConfBlock conf = server.settings();
         String host = hosts.hostOf(server);
         return (host + ":" + ServerConf.listenPort(conf)).equals(conf.text("client_advertise"))
                 && BLOCKS_THAT_ADVERTISE.stream()
@@ -114,14 +114,14 @@ record ServerImporter(
     }
 
     private YamlMap importExtra(ServerConf server) {
-        ConfBlock conf = server.meaning();
+        ConfBlock conf = server.settings();
         var extra = new YamlMap();
         conf.forEach((name, value) -> {
             if ((name.equals("cluster") && !hasClusterBlock)
                     || AccountImporter.GLOBAL_ACCOUNT_SETTINGS.contains(name)) {
                 return;
             }
-            if (GeneratedSettings.block(name) && value instanceof ConfBlock block) {
+            if (GeneratedSettings.isGeneratedBlock(name) && value instanceof ConfBlock block) {
                 extra.add(name, importExtraOfBlock(server, name, block));
             } else if (belongsInExtra(server, KnownSettings.TOP, name)) {
                 extra.putIfNotNull(
@@ -138,7 +138,7 @@ record ServerImporter(
     private YamlMap importExtraOfBlock(ServerConf server, String blockName, ConfBlock block) {
         var extra = new YamlMap();
         String host = ServerConf.listenHost(block);
-        if (block.containsKey("listen") && !host.equals(ServerConf.listenHost(server.meaning()))) {
+        if (block.containsKey("listen") && !host.equals(ServerConf.listenHost(server.settings()))) {
             extra.put("host", server.insertPlaceholder(host));
         }
         for (String name : block.keySet()) {
@@ -157,7 +157,7 @@ record ServerImporter(
 
     /** Returns whether the version has a setting, and the compiler would not write it from other keys. */
     private boolean belongsInExtra(ServerConf server, String blockName, String name) {
-        return (!GeneratedSettings.has(blockName, name) || isBeyondTopologyKeys(server, blockName, name))
+        return (!GeneratedSettings.isGenerated(blockName, name) || isBeyondTopologyKeys(server, blockName, name))
                 && KnownSettings.has(blockName, name, version);
     }
 

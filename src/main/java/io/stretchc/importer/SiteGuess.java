@@ -77,7 +77,7 @@ record SiteGuess(Map<String, List<ServerConf>> sites, String reason) {
     }
 
     private static String siteFromTag(ServerConf server, String prefix) {
-        List<String> values = server.meaning().list("server_tags").stream()
+        List<String> values = server.settings().list("server_tags").stream()
                 .map(Object::toString)
                 .filter(t -> t.startsWith(prefix))
                 .distinct()

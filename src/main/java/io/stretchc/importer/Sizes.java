@@ -1,6 +1,6 @@
 package io.stretchc.importer;
 
-import io.stretchc.compiler.conf.Numbers;
+import io.stretchc.compiler.conf.ConfNumbers;
 import java.util.List;
 
 /** Chooses how to write a number of bytes in the topology. */
@@ -12,8 +12,9 @@ final class Sizes {
         if (bytes <= 0) {
             return bytes;
         }
-        String binary = Numbers.size(bytes);
-        String decimal = Numbers.inUnits(bytes, List.of(1000, 1000, 1000, 1000), List.of("", "K", "M", "G", "T"));
+        String binary = ConfNumbers.formatSize(bytes);
+        String decimal = ConfNumbers.formatInLargestUnit(
+                bytes, List.of(1000, 1000, 1000, 1000), List.of("", "K", "M", "G", "T"));
         String shorter = decimal.length() < binary.length() ? decimal : binary;
         boolean hasUnit = !Character.isDigit(shorter.charAt(shorter.length() - 1));
         return hasUnit ? shorter : (Object) bytes;

@@ -1,11 +1,11 @@
 package io.stretchc.importer;
 
 import io.stretchc.compiler.compile.JsonRedaction;
-import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfMeaning;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.language.topology.StreamName;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -127,7 +127,7 @@ final class StreamImporter {
         if (!redacted.isEmpty()) {
             stream.put(
                     "# redacted",
-                    "Left out as possible secrets, and kept on the server: " + Messages.all(redacted) + ".");
+                    "Left out as possible secrets, and kept on the server: " + Messages.quoteAll(redacted) + ".");
         }
         return isBucket(stream) ? toBucket(stream) : stream;
     }
@@ -164,12 +164,12 @@ final class StreamImporter {
             stream.put("allow_rollup", true);
         }
         if (pending.remove("max_age") && conf.get("max_age") instanceof Long nanos) {
-            stream.put("max_age", ConfMeaning.duration(nanos));
+            stream.put("max_age", ConfNormalizer.formatNanos(nanos));
         }
         if (pending.remove("duplicate_window")
                 && conf.get("duplicate_window") instanceof Long nanos
                 && nanos != DEFAULT_DUPLICATE_WINDOW_NANOS) {
-            stream.put("duplicate_window", ConfMeaning.duration(nanos));
+            stream.put("duplicate_window", ConfNormalizer.formatNanos(nanos));
         }
     }
 
@@ -177,7 +177,7 @@ final class StreamImporter {
     private static YamlMap importMetadata(ConfBlock conf, Set<String> redacted) {
         var metadata = new YamlMap();
         conf.forEach((name, value) -> {
-            if (StreamHome.isReservedKey(name)) {
+            if (OriginalPlacement.isReservedKey(name)) {
                 return;
             }
             if (JsonRedaction.PLACEHOLDER.equals(value)) {
@@ -195,7 +195,7 @@ final class StreamImporter {
         boolean hasValidHistory =
                 stream.get("max_msgs_per_subject") instanceof Long history && history > 0 && history <= MAX_KV_HISTORY;
         return name.matches("(KV|OBJ)_[A-Za-z0-9_-]+")
-                && new StreamName(name).bucket().equals(stream.get("subjects"))
+                && new StreamName(name).bucketSubjects().equals(stream.get("subjects"))
                 && (hasValidHistory || !name.startsWith("KV_"));
     }
 

@@ -1,6 +1,6 @@
 package io.stretchc.nats;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
@@ -62,14 +62,14 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
 
     /** Explains that the certificate matches none of the expected names, with a remedy, as the end of a sentence. */
     String describeMismatch(List<String> expected) {
-        String mismatch = "not for " + Messages.all(expected);
+        String mismatch = "not for " + Messages.quoteAll(expected);
         if (hosts.isEmpty() && addresses.isEmpty()) {
             return "its certificate names no host (it has no `subjectAltName`), " + mismatch
                     + ". Give the server a certificate with its name";
         }
         List<String> names = Stream.concat(hosts.stream(), addresses.stream()).toList();
-        return "its certificate is for " + Messages.all(names) + ", " + mismatch
+        return "its certificate is for " + Messages.quoteAll(names) + ", " + mismatch
                 + ", so another machine may have answered. If the server is the right one, as behind a forwarded port, say"
-                + " so with `--tls-name " + Messages.plain(names.get(0)) + "`";
+                + " so with `--tls-name " + Messages.sanitize(names.get(0)) + "`";
     }
 }

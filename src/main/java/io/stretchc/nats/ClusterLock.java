@@ -6,10 +6,10 @@ import io.nats.client.Connection;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -61,7 +61,7 @@ public final class ClusterLock implements AutoCloseable {
         }
 
         private String toJson() {
-            return JsonText.line(JsonNodeFactory.instance
+            return JsonText.toLine(JsonNodeFactory.instance
                     .objectNode()
                     .put("holder", description)
                     .put("since", since));
@@ -69,7 +69,7 @@ public final class ClusterLock implements AutoCloseable {
 
         /** Parses a reply. Older versions of stretchc reply with a plain description. */
         private static Holder parse(String answer) {
-            JsonNode tree = JsonText.tree(answer);
+            JsonNode tree = JsonText.parseOrMissing(answer);
             return new Holder(
                     tree.path("holder").asText(answer), tree.path("since").asLong());
         }
@@ -94,7 +94,7 @@ public final class ClusterLock implements AutoCloseable {
     }
 
     /** Opens the connection of the lock, without acquiring it. */
-    public static ClusterLock connect(Login system, Greetings greetings, String cluster, Holder self)
+    public static ClusterLock connect(ConnectionSettings system, Greetings greetings, String cluster, Holder self)
             throws QueryFault {
         return new ClusterLock(JnatsQuery.connectWithoutEcho(system, greetings), subject(cluster), self);
     }
@@ -121,7 +121,7 @@ public final class ClusterLock implements AutoCloseable {
         }
         List<ServerName> unconfirmed = findUnconfirmedServers(servers);
         if (!unconfirmed.isEmpty()) {
-            return new State.Unknown(Messages.text(
+            return new State.Unknown(Messages.format(
                     "%s did not respond within %s s, and another apply may be connected there.",
                     unconfirmed, ROUND_TRIP_TIMEOUT.toSeconds()));
         }
@@ -151,7 +151,7 @@ public final class ClusterLock implements AutoCloseable {
                 return permissionFailure();
             }
         }
-        return new State.Unknown(Messages.text("""
+        return new State.Unknown(Messages.format("""
                 A client subscribes to `%s` in the system account, but does not respond. It may be an apply that is
                 suspended or whose machine is unreachable, or a subscriber to `>`.""", subject));
     }
@@ -172,7 +172,7 @@ public final class ClusterLock implements AutoCloseable {
     }
 
     private State permissionFailure() {
-        return new State.Unknown(Messages.text("""
+        return new State.Unknown(Messages.format("""
                 The server answered `%s`. The system user must be allowed to publish and subscribe to
                 `STRETCHC.APPLY.*`.""", query.connection().getLastError()));
     }
@@ -183,7 +183,7 @@ public final class ClusterLock implements AutoCloseable {
         } catch (TimeoutException | IllegalStateException e) {
             throw QueryFault.lost("The connected server did not confirm the subscription of the cluster lock.");
         } catch (InterruptedException e) {
-            throw Threads.interrupted(QueryFault.lost("Interrupted while acquiring the cluster lock."));
+            throw Threads.restoreInterrupt(QueryFault.lost("Interrupted while acquiring the cluster lock."));
         }
     }
 

@@ -2,7 +2,7 @@ package io.stretchc.nats;
 
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ final class ConnectionErrorListener implements ErrorListener {
     }
 
     synchronized String describeLastError() {
-        return lastError.isEmpty() ? "" : " (the server says: " + Messages.plain(lastError) + ")";
+        return lastError.isEmpty() ? "" : " (the server says: " + Messages.sanitize(lastError) + ")";
     }
 
     synchronized @Nullable SSLException findTlsFailure(@Nullable Throwable cause) {

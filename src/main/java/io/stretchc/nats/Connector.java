@@ -5,8 +5,8 @@ import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
@@ -47,16 +47,18 @@ public final class Connector {
      *
      * @param customizer sets further options
      */
-    public static Connection connect(Login settings, UnaryOperator<Options.Builder> customizer) throws QueryFault {
-        return connect(settings, Greetings.at(settings.urls()), customizer);
+    public static Connection connect(ConnectionSettings settings, UnaryOperator<Options.Builder> customizer)
+            throws QueryFault {
+        return connect(settings, Greetings.collect(settings.urls()), customizer);
     }
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
-    static Connection connect(Login settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
+    static Connection connect(
+            ConnectionSettings settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
             throws QueryFault {
         List<Greeting> candidates = findCandidates(settings, greetings);
         if (candidates.isEmpty()) {
-            throw unreachableFailure(settings, greetings.all());
+            throw unreachableFailure(settings, greetings.awaitAll());
         }
         for (int attempt = 1; ; attempt++) {
             var errors = new ConnectionErrorListener();
@@ -68,12 +70,13 @@ public final class Connector {
                 Connection connection = errors.outcome.get();
                 LOG.debug(
                         "Connected to {} in {} ms",
-                        Messages.plain(String.valueOf(connection.getServerInfo().getServerName())),
+                        Messages.sanitize(
+                                String.valueOf(connection.getServerInfo().getServerName())),
                         Duration.ofNanos(System.nanoTime() - start).toMillis());
                 return connection;
             } catch (InterruptedException e) {
                 errors.outcome.cancel(false); // a connection that is established later is closed
-                throw Threads.interrupted(QueryFault.unreachable("Interrupted while connecting."));
+                throw Threads.restoreInterrupt(QueryFault.unreachable("Interrupted while connecting."));
             } catch (ExecutionException e) {
                 boolean rejected = e.getCause() instanceof AuthenticationException || errors.isRejected();
                 LOG.debug(
@@ -96,7 +99,7 @@ public final class Connector {
     }
 
     private static Options buildOptions(
-            Login settings,
+            ConnectionSettings settings,
             List<Greeting> candidates,
             UnaryOperator<Options.Builder> customizer,
             ConnectionErrorListener errors)
@@ -115,12 +118,12 @@ public final class Connector {
     /**
      * Returns the servers that sent a greeting or, with TLS-first, that accepted a connection and await the handshake.
      */
-    private static List<Greeting> findCandidates(Login settings, Greetings greetings) {
+    private static List<Greeting> findCandidates(ConnectionSettings settings, Greetings greetings) {
         List<Greeting> candidates =
                 greetings.awaitPrompt().stream().filter(g -> g.info() != null).toList();
-        boolean awaitsHandshake = candidates.isEmpty() && settings.tls().first();
+        boolean awaitsHandshake = candidates.isEmpty() && settings.tls().tlsFirst();
         return awaitsHandshake
-                ? greetings.all().stream().filter(Greeting::hangs).toList()
+                ? greetings.awaitAll().stream().filter(Greeting::isHanging).toList()
                 : candidates;
     }
 
@@ -142,16 +145,16 @@ public final class Connector {
     }
 
     /** Returns whether TLS is requested, by a setting or by the scheme of an address. */
-    private static boolean wantsTls(Login settings) throws CredentialsException {
+    private static boolean wantsTls(ConnectionSettings settings) throws CredentialsException {
         boolean wants = settings.tls().isRequested();
         for (String url : settings.urls()) {
-            wants |= ServerAddress.of(url).tls();
+            wants |= ServerAddress.parse(url).tls();
         }
         return wants;
     }
 
     /** Rejects TLS settings that the greetings show cannot work. */
-    private static void checkTlsRequirements(Login settings, List<Greeting> candidates)
+    private static void checkTlsRequirements(ConnectionSettings settings, List<Greeting> candidates)
             throws QueryFault, CredentialsException {
         boolean offered = candidates.stream()
                 .map(Greeting::info)
@@ -166,7 +169,8 @@ public final class Connector {
         }
     }
 
-    private static Options.Builder baseOptions(Login settings, List<Greeting> candidates) throws CredentialsException {
+    private static Options.Builder baseOptions(ConnectionSettings settings, List<Greeting> candidates)
+            throws CredentialsException {
         List<String> greeted = candidates.stream().map(Greeting::url).toList();
         var urls = new ArrayList<>(greeted);
         settings.urls().stream().filter(u -> !greeted.contains(u)).forEach(urls::add);
@@ -186,7 +190,7 @@ public final class Connector {
                         .anyMatch(g -> g.info() != null && g.info().isTLSRequired())) {
             options.sslContext(SslContexts.create(settings.tls()));
         }
-        if (settings.tls().first()) {
+        if (settings.tls().tlsFirst()) {
             options.tlsFirst();
         }
         if (settings.inboxPrefix() != null) {
@@ -210,11 +214,11 @@ public final class Connector {
         }
     }
 
-    private static QueryFault unreachableFailure(Login settings, List<Greeting> greetings) {
+    private static QueryFault unreachableFailure(ConnectionSettings settings, List<Greeting> greetings) {
         String reasons =
                 greetings.stream().map(Greeting::describeFailure).distinct().collect(Collectors.joining("; "));
         boolean mayBeWrongPort =
-                greetings.stream().anyMatch(g -> g.hangs() || g.failure() == Greeting.Failure.NOT_NATS);
+                greetings.stream().anyMatch(g -> g.isHanging() || g.failure() == Greeting.Failure.NOT_NATS);
         String advice = mayBeWrongPort
                 ? "Check that this is the client port: monitoring, routes and leaf nodes use other ports."
                 : "Check that the server runs and that this machine can reach it, or name another one with --server.";
@@ -222,21 +226,24 @@ public final class Connector {
                 + (reasons.isEmpty() ? "no address" : reasons) + ". " + advice);
     }
 
-    private static QueryFault wrongCredentialsFailure(Login settings, List<Greeting> candidates) {
+    private static QueryFault wrongCredentialsFailure(ConnectionSettings settings, List<Greeting> candidates) {
         return QueryFault.login("The server at " + formatUrls(candidates) + " refuses the credentials ("
-                + Messages.plain(settings.credentials().toString()) + ").");
+                + Messages.sanitize(settings.credentials().toString()) + ").");
     }
 
     private static QueryFault slowAuthenticationFailure(List<Greeting> candidates, Duration lastDuration) {
         return QueryFault.unreachable(
-                Messages.text("""
+                Messages.format("""
                 Authentication with the server at %s was too slow to tell whether the credentials are valid: %s attempts
                 failed, the last after %s ms. This machine or the server is probably overloaded. Run the command again,
                 or raise `authorization.timeout` on the servers.""", formatUrls(candidates), AUTH_ATTEMPTS, lastDuration.toMillis()));
     }
 
     private static QueryFault connectionFailure(
-            Login settings, List<Greeting> candidates, @Nullable Throwable cause, ConnectionErrorListener errors) {
+            ConnectionSettings settings,
+            List<Greeting> candidates,
+            @Nullable Throwable cause,
+            ConnectionErrorListener errors) {
         String urls = formatUrls(candidates);
         SSLException tls = errors.findTlsFailure(cause);
         if (tls != null) {
@@ -247,7 +254,7 @@ public final class Connector {
                 "The server at " + urls + " answers, but accepts no connection" + errors.describeLastError() + ".");
     }
 
-    private static String describeTlsFailure(SSLException e, Login settings) {
+    private static String describeTlsFailure(SSLException e, ConnectionSettings settings) {
         if (e instanceof SSLPeerUnverifiedException other) {
             return String.valueOf(other.getMessage());
         }
@@ -264,7 +271,7 @@ public final class Connector {
             return settings.tls().ca() == null
                     ? "Java does not trust the authority of its certificate; name the authority with --tlsca"
                     : "its certificate was not issued by the authority in "
-                            + Messages.of(settings.tls().ca());
+                            + Messages.quote(settings.tls().ca());
         }
         if (text.contains("expired")
                 || text.contains("certificate_required")
@@ -303,7 +310,7 @@ public final class Connector {
 
     private static String formatUrls(List<Greeting> candidates) {
         return candidates.stream()
-                .map(g -> ServerAddress.shown(g.url()))
+                .map(g -> ServerAddress.forDisplay(g.url()))
                 .distinct()
                 .limit(3)
                 .collect(Collectors.joining(", "));

@@ -1,7 +1,7 @@
 package io.stretchc.nats;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.platform.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -83,7 +83,7 @@ record ContextFieldResolver(String subject, Map<String, String> environment) {
     private String readVariable(String field, String name) throws CredentialsException {
         String value = environment.getOrDefault(name, "");
         if (value.isEmpty()) {
-            throw invalid("its " + field + " is in the variable " + Messages.of(name) + ", which is not set");
+            throw invalid("its " + field + " is in the variable " + Messages.quote(name) + ", which is not set");
         }
         return value;
     }

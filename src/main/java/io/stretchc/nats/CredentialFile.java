@@ -1,8 +1,8 @@
 package io.stretchc.nats;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -18,15 +18,15 @@ final class CredentialFile {
     static String read(String fileKind, String path) throws CredentialsException {
         try {
             return new String(InputFile.read(InputFile.path(path), MAX_BYTES), StandardCharsets.UTF_8);
-        } catch (InputFile.Unreadable e) {
-            throw unreadable(fileKind, path, e.why());
+        } catch (InputFile.UnreadableException e) {
+            throw unreadable(fileKind, path, e.reason());
         }
     }
 
     static CredentialsException unreadable(String fileKind, String path, String reason) {
         return new CredentialsException(
                 StretchcException.Kind.INVALID,
-                "The " + fileKind + " " + Messages.of(path) + " cannot be used: " + reason + ".");
+                "The " + fileKind + " " + Messages.quote(path) + " cannot be used: " + reason + ".");
     }
 
     /** Replaces {@code ~} and variables in a path, as the {@code nats} CLI does. */

@@ -49,11 +49,11 @@ public sealed interface Credentials {
         private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
 
         /** Returns a warning if the JWT expires within 30 days. */
-        public Optional<String> ending(Instant now) {
+        public Optional<String> expiryWarning(Instant now) {
             long expiry;
             try {
                 byte[] claims = Base64.getUrlDecoder().decode(jwt.replaceFirst("^[^.]*[.]?([^.]*).*$", "$1"));
-                expiry = JsonText.tree(new String(claims, StandardCharsets.UTF_8))
+                expiry = JsonText.parseOrMissing(new String(claims, StandardCharsets.UTF_8))
                         .path("exp")
                         .asLong();
             } catch (IllegalArgumentException e) {

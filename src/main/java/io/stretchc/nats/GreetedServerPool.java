@@ -22,12 +22,12 @@ final class GreetedServerPool extends NatsServerPool {
      *
      * @param greetedUrls the URLs that sent a greeting
      */
-    GreetedServerPool(Login settings, List<String> greetedUrls) throws CredentialsException {
+    GreetedServerPool(ConnectionSettings settings, List<String> greetedUrls) throws CredentialsException {
         for (String url : settings.urls()) {
-            configuredHosts.add(ServerAddress.of(url).host());
+            configuredHosts.add(ServerAddress.parse(url).host());
         }
         for (String url : greetedUrls) {
-            this.greetedAddresses.add(ServerAddress.of(url).hostAndPort());
+            this.greetedAddresses.add(ServerAddress.parse(url).hostAndPort());
         }
         this.tlsName = settings.tls().name();
     }

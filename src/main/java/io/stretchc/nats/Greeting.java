@@ -70,7 +70,8 @@ public record Greeting(
     /** Connects to one of the IP addresses of a URL's host, and reads the greeting. */
     static Greeting fetch(String url, InetAddress address) {
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, ServerAddress.of(url).port()), (int) TIMEOUT.toMillis());
+            socket.connect(
+                    new InetSocketAddress(address, ServerAddress.parse(url).port()), (int) TIMEOUT.toMillis());
             return receive(url, socket);
         } catch (SocketTimeoutException e) {
             return failed(url, Failure.TIMED_OUT);
@@ -98,7 +99,7 @@ public record Greeting(
         }
         try {
             // The library's ServerInfo does not expose tls_verify.
-            boolean requiresCertificate = JsonText.tree(line.substring(INFO.length()))
+            boolean requiresCertificate = JsonText.parseOrMissing(line.substring(INFO.length()))
                     .path("tls_verify")
                     .asBoolean();
             return new Greeting(url, new ServerInfo(line), requiresCertificate, null);
@@ -119,7 +120,7 @@ public record Greeting(
     }
 
     /** Returns the identity of the server, if one responded. */
-    public Optional<Doorkeeper> speaker() {
+    public Optional<Doorkeeper> server() {
         return Optional.ofNullable(info)
                 .map(i -> new Doorkeeper(
                         orEmpty(i.getServerId()),
@@ -129,17 +130,17 @@ public record Greeting(
     }
 
     /** Returns the URL without credentials. */
-    public String place() {
-        return ServerAddress.shown(url);
+    public String displayUrl() {
+        return ServerAddress.forDisplay(url);
     }
 
     /** Returns whether something accepts connections at the address, but sends nothing. */
-    public boolean hangs() {
+    public boolean isHanging() {
         return failure == Failure.NOTHING_SENT;
     }
 
     /** Returns the URLs of the other servers that this one announces to clients. */
-    public List<String> others() {
+    public List<String> announcedUrls() {
         return info == null
                 ? List.of()
                 : info.getConnectURLs().stream()

@@ -36,7 +36,7 @@ public final class Greetings {
     }
 
     /** Starts collecting in the background. */
-    public static Greetings at(List<String> urls) {
+    public static Greetings collect(List<String> urls) {
         var greetings = new Greetings(urls);
         for (int i = 0; i < urls.size(); i++) {
             int urlIndex = i;
@@ -55,7 +55,7 @@ public final class Greetings {
     private void fetchAll(int urlIndex, String url) {
         InetAddress[] addresses;
         try {
-            addresses = InetAddress.getAllByName(ServerAddress.of(url).host());
+            addresses = InetAddress.getAllByName(ServerAddress.parse(url).host());
         } catch (CredentialsException e) {
             recordResult(urlIndex, 0, Greeting.failed(url, Greeting.Failure.INVALID_ADDRESS));
             return;
@@ -76,7 +76,8 @@ public final class Greetings {
 
     private synchronized void recordResult(int urlIndex, int addressIndex, Greeting greeting) {
         // A URL that cannot be parsed may have a password in an unexpected position.
-        String address = greeting.failure() == Greeting.Failure.INVALID_ADDRESS ? "an invalid URL" : greeting.place();
+        String address =
+                greeting.failure() == Greeting.Failure.INVALID_ADDRESS ? "an invalid URL" : greeting.displayUrl();
         LOG.debug(
                 "Greeting from {} after {} ms: {}",
                 address,
@@ -99,7 +100,7 @@ public final class Greetings {
     }
 
     /** Returns the results like {@link #awaitPrompt}, but also waits for a server whose first packet was lost. */
-    public List<Greeting> repeated() {
+    public List<Greeting> awaitRetransmitted() {
         return awaitWithExtraTime(TCP_RETRANSMISSION_DELAY);
     }
 
@@ -131,7 +132,7 @@ public final class Greetings {
     }
 
     /** Waits for the result of every address. */
-    public List<Greeting> all() {
+    public List<Greeting> awaitAll() {
         return await(TOTAL_TIMEOUT::toNanos);
     }
 }

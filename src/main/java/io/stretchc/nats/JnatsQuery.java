@@ -47,21 +47,22 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
     /** Effectively disables the library's fixed request timeout, because ours restarts while a large reply arrives. */
     private static final Duration LIBRARY_TIMEOUT = Duration.ofHours(1);
 
-    public static JnatsQuery connect(Login settings) throws QueryFault {
-        return connect(settings, Greetings.at(settings.urls()));
+    public static JnatsQuery connect(ConnectionSettings settings) throws QueryFault {
+        return connect(settings, Greetings.collect(settings.urls()));
     }
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
-    public static JnatsQuery connect(Login settings, Greetings greetings) throws QueryFault {
+    public static JnatsQuery connect(ConnectionSettings settings, Greetings greetings) throws QueryFault {
         return connect(settings, greetings, UnaryOperator.identity());
     }
 
     /** Connects so that the connection's subscriptions do not receive its own messages. */
-    static JnatsQuery connectWithoutEcho(Login settings, Greetings greetings) throws QueryFault {
+    static JnatsQuery connectWithoutEcho(ConnectionSettings settings, Greetings greetings) throws QueryFault {
         return connect(settings, greetings, Options.Builder::noEcho);
     }
 
-    private static JnatsQuery connect(Login settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
+    private static JnatsQuery connect(
+            ConnectionSettings settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
             throws QueryFault {
         var monitor = new ConnectionMonitor();
         Connection connection = Connector.connect(
@@ -80,7 +81,8 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
      * Connects to the system account. If the credentials are rejected, the message says where they came from and how to
      * pass others.
      */
-    public static JnatsQuery system(Logins clusterSettings, Greetings greetings) throws QueryFault {
+    public static JnatsQuery connectToSystemAccount(ClusterConnectionSettings clusterSettings, Greetings greetings)
+            throws QueryFault {
         try {
             return connect(clusterSettings.system(), greetings);
         } catch (QueryFault e) {
@@ -98,7 +100,9 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
     /** Returns the servers that sent a greeting, whether or not they belong to one cluster. */
     @Override
     public List<Doorkeeper> doorkeepers() {
-        return greetings.repeated().stream().flatMap(g -> g.speaker().stream()).toList();
+        return greetings.awaitRetransmitted().stream()
+                .flatMap(g -> g.server().stream())
+                .toList();
     }
 
     @Override
@@ -161,7 +165,7 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
         try {
             return operation.run();
         } catch (InterruptedException e) {
-            throw Threads.interrupted(QueryFault.lost("Interrupted while asking the cluster."));
+            throw Threads.restoreInterrupt(QueryFault.lost("Interrupted while asking the cluster."));
         } catch (IllegalStateException | IOException e) {
             throw QueryFault.lost("The connection to the cluster broke.");
         }
@@ -228,7 +232,7 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                 answers.accept(decodePayload(m));
             }
         });
-        ScheduledExecutorService timer = Threads.timers("keep asking", 1);
+        ScheduledExecutorService timer = Threads.scheduledPool("keep asking", 1);
         // Publishing on a closed connection throws, which ends the schedule.
         Runnable ask = () -> connection.publish(withApiPrefix(subject), inbox, new byte[0]);
         Future<?> schedule = timer.scheduleWithFixedDelay(ask, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
@@ -289,8 +293,8 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
 
     /** Applies the account's JetStream API prefix. */
     private String withApiPrefix(String subject) {
-        return subject.startsWith(Login.JETSTREAM + ".")
-                ? apiPrefix + subject.substring(Login.JETSTREAM.length())
+        return subject.startsWith(ConnectionSettings.DEFAULT_API_PREFIX + ".")
+                ? apiPrefix + subject.substring(ConnectionSettings.DEFAULT_API_PREFIX.length())
                 : subject;
     }
 

@@ -11,9 +11,9 @@ import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     private static final byte[] EMPTY_PAYLOAD = new byte[0];
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
-    public static JnatsTransfer connect(Login settings, Greetings greetings) throws QueryFault {
+    public static JnatsTransfer connect(ConnectionSettings settings, Greetings greetings) throws QueryFault {
         return new JnatsTransfer(Connector.connect(settings, greetings, more -> more), settings.apiPrefix());
     }
 
@@ -55,14 +55,14 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         Subscription subscription = connection.subscribe(inbox);
         try {
             subscription.setPendingLimits(-1, Math.max(window, DEFAULT_WINDOW_BYTES) + WINDOW_HEADROOM_BYTES);
-            String request = JsonText.line(JsonNodeFactory.instance
+            String request = JsonText.toLine(JsonNodeFactory.instance
                     .objectNode()
                     .put("deliver_subject", inbox)
                     .put("chunk_size", chunkBytes)
                     .put("window_size", window)
                     .put("no_consumers", scope == Scope.MESSAGES_ONLY));
-            String response =
-                    JetStreams.text(request(apiPrefix + ".STREAM.SNAPSHOT." + stream, request, REQUEST_TIMEOUT));
+            String response = JetStreamClient.payloadText(
+                    request(apiPrefix + ".STREAM.SNAPSHOT." + stream, request, REQUEST_TIMEOUT));
             throwIfError(response);
             while (true) {
                 Message message = subscription.nextMessage(quiet);
@@ -72,7 +72,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
                 if (message.isStatusMessage() || message.getData().length == 0) {
                     Status status = message.getStatus();
                     if (message.isStatusMessage() && status.getCode() != STATUS_END_OF_STREAM) {
-                        String reason = status.getCode() + " " + Messages.plain(String.valueOf(status.getMessage()));
+                        String reason = status.getCode() + " " + Messages.sanitize(String.valueOf(status.getMessage()));
                         throw TransferException.retryable("the server ended the transfer: " + reason);
                     }
                     return response;
@@ -80,7 +80,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
                 if (message.getReplyTo() != null) {
                     connection.publish(message.getReplyTo(), EMPTY_PAYLOAD);
                 }
-                sink.more(message.getData());
+                sink.accept(message.getData());
             }
         } catch (InterruptedException e) {
             throw interruptedException();
@@ -97,29 +97,29 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     public String restore(String stream, String request, Duration timeout, Source source)
             throws TransferException, IOException {
         try {
-            String response =
-                    JetStreams.text(request(apiPrefix + ".STREAM.RESTORE." + stream, request, REQUEST_TIMEOUT));
+            String response = JetStreamClient.payloadText(
+                    request(apiPrefix + ".STREAM.RESTORE." + stream, request, REQUEST_TIMEOUT));
             throwIfError(response);
             String subject = parseDeliverSubject(response);
             long maxPayload = connection.getMaxPayload();
             int chunkBytes = maxPayload <= 0 ? MAX_CHUNK_BYTES : (int) Math.min(MAX_CHUNK_BYTES, maxPayload);
             var inFlight = new ArrayDeque<CompletableFuture<Message>>();
-            byte[] next = source.more(chunkBytes);
+            byte[] next = source.nextChunk(chunkBytes);
             if (next.length > 0) {
                 sendFirstChunk(subject, next);
-                next = source.more(chunkBytes);
+                next = source.nextChunk(chunkBytes);
             }
             while (next.length > 0) {
                 inFlight.add(connection.requestWithTimeout(subject, next, REQUEST_TIMEOUT));
                 if (inFlight.size() >= MAX_CHUNKS_IN_FLIGHT) {
                     awaitChunkAck(inFlight.remove());
                 }
-                next = source.more(chunkBytes);
+                next = source.nextChunk(chunkBytes);
             }
             while (!inFlight.isEmpty()) {
                 awaitChunkAck(inFlight.remove());
             }
-            return JetStreams.text(request(subject, "", timeout));
+            return JetStreamClient.payloadText(request(subject, "", timeout));
         } catch (IllegalStateException e) {
             throw TransferException.retryable("the connection broke");
         }
@@ -136,19 +136,19 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             Message response =
                     awaitReplyOrNull(connection.requestWithTimeout(subject, chunk, REQUEST_TIMEOUT), REQUEST_TIMEOUT);
             if (response != null) {
-                throwIfError(JetStreams.text(response));
+                throwIfError(JetStreamClient.payloadText(response));
                 return;
             }
             if (System.nanoTime() > end) {
                 throw noRespondersException();
             }
-            JetStreams.sleep(RETRY_MILLIS, JnatsTransfer::interruptedException);
+            JetStreamClient.sleep(RETRY_MILLIS, JnatsTransfer::interruptedException);
         }
     }
 
     /** Awaits the reply to a chunk, which is empty on success and otherwise contains an error. */
     private static void awaitChunkAck(CompletableFuture<Message> reply) throws TransferException {
-        String response = JetStreams.text(awaitReply(reply, REQUEST_TIMEOUT));
+        String response = JetStreamClient.payloadText(awaitReply(reply, REQUEST_TIMEOUT));
         if (!response.isEmpty()) {
             throwIfError(response);
         }
@@ -162,7 +162,8 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     }
 
     private static String parseDeliverSubject(String response) throws TransferException {
-        String subject = JsonText.tree(response).path("deliver_subject").asText();
+        String subject =
+                JsonText.parseOrMissing(response).path("deliver_subject").asText();
         if (subject.isEmpty()) {
             throw TransferException.permanent("the server did not say where to send the archive");
         }
@@ -174,7 +175,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         try {
             Message reply = awaitReply(
                     connection.requestWithTimeout(subject, payload.getBytes(StandardCharsets.UTF_8), timeout), timeout);
-            log.finish(new ClusterQuery.Reply.Answer(JetStreams.text(reply)));
+            log.finish(new ClusterQuery.Reply.Answer(JetStreamClient.payloadText(reply)));
             return reply;
         } catch (TransferException e) {
             log.finish("no reply");
@@ -215,7 +216,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
     }
 
     private static TransferException interruptedException() {
-        return Threads.interrupted(TransferException.permanent("it was interrupted"));
+        return Threads.restoreInterrupt(TransferException.permanent("it was interrupted"));
     }
 
     @Override

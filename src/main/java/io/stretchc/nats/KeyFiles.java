@@ -43,7 +43,7 @@ public final class KeyFiles {
     }
 
     /** Reads a password from the first line of a file. */
-    public static String password(String path) throws CredentialsException {
+    public static String readPassword(String path) throws CredentialsException {
         String line =
                 CredentialFile.read("password file", path).lines().findFirst().orElse("");
         if (line.isEmpty()) {

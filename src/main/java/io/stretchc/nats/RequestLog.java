@@ -2,7 +2,7 @@ package io.stretchc.nats;
 
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamApiError;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ record RequestLog(String subject, int requestBytes, long startNanos) {
 
     void finish(String outcome) {
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-        LOG.debug("Request {} ({} bytes) took {} ms: {}", Messages.plain(subject), requestBytes, millis, outcome);
+        LOG.debug("Request {} ({} bytes) took {} ms: {}", Messages.sanitize(subject), requestBytes, millis, outcome);
     }
 
     static String describe(Reply reply) {

@@ -1,7 +1,7 @@
 package io.stretchc.nats;
 
 import io.stretchc.compiler.resolve.HostPort;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record ServerAddress(String host, int port, boolean tls) {
     private static final int DEFAULT_PORT = 4222;
 
-    public static ServerAddress of(String url) throws CredentialsException {
+    public static ServerAddress parse(String url) throws CredentialsException {
         String text = url.contains("://") ? url : "nats://" + url;
         try {
             var uri = new URI(text.strip());
@@ -40,13 +40,13 @@ public record ServerAddress(String host, int port, boolean tls) {
     }
 
     private static CredentialsException invalid(String url) {
-        return new CredentialsException("The server address " + Messages.of(shown(url))
+        return new CredentialsException("The server address " + Messages.quote(forDisplay(url))
                 + " is not valid; write it as nats://HOST:PORT or tls://HOST:PORT.");
     }
 
     /** Returns a URL for display, without credentials or control characters. */
-    public static String shown(String url) {
-        return Messages.plain(withoutCredentials(url));
+    public static String forDisplay(String url) {
+        return Messages.sanitize(withoutCredentials(url));
     }
 
     /** Removes everything between the scheme and the last {@code @}, since a password may contain any character. */

@@ -20,14 +20,16 @@ public final class ApiLevel {
     private ApiLevel() {}
 
     /** Returns the level that a stream or consumer configuration requires, or 0 if its metadata has none. */
-    public static int neededBy(String configJson) {
-        String level =
-                JsonText.tree(configJson).path("metadata").path(METADATA_KEY).asText();
+    public static int requiredBy(String configJson) {
+        String level = JsonText.parseOrMissing(configJson)
+                .path("metadata")
+                .path(METADATA_KEY)
+                .asText();
         return VALID_LEVEL.matcher(level).matches() ? Integer.parseInt(level) : 0;
     }
 
     /** Returns whether a version supports a level. A level above all known ones counts as unsupported. */
-    public static boolean has(ServerVersion version, int level) {
+    public static boolean isSupported(ServerVersion version, int level) {
         return level <= 0 || (level <= LEVELS.size() && LEVELS.get(level - 1).isTrueFor(version));
     }
 

@@ -33,7 +33,7 @@ public final class KnownSettings {
 
     private KnownSettings() {}
 
-    public static boolean lists(String block) {
+    public static boolean isBlockListed(String block) {
         return BLOCKS.containsKey(block);
     }
 
@@ -43,7 +43,7 @@ public final class KnownSettings {
      * @param name in lower case
      */
     public static boolean has(String block, String name, ServerVersion version) {
-        if (version.compareTo(KnownReleases.newest()) > 0) {
+        if (version.compareTo(KnownVersions.newest()) > 0) {
             return true;
         }
         KnownSetting known = BLOCKS.getOrDefault(block, Map.of()).get(name);
@@ -56,9 +56,9 @@ public final class KnownSettings {
     }
 
     /** Returns the names of the extra settings that other versions have, but this one does not. */
-    public static List<String> unknown(Setting.Block extra, ServerVersion version) {
+    public static List<String> findUnsupported(Setting.Block extra, ServerVersion version) {
         var unsupported = new ArrayList<String>();
-        for (Setting.Named setting : extra.entries()) {
+        for (Setting.Entry setting : extra.entries()) {
             String name = setting.name().toLowerCase(Locale.ROOT);
             if (isOnlyInOtherVersions(TOP, name, version)) {
                 unsupported.add(name);
@@ -88,7 +88,7 @@ public final class KnownSettings {
     }
 
     /** Returns the name that stands for a setting and its synonyms. An unknown name is returned unchanged. */
-    public static String usual(String block, String name) {
+    public static String canonicalName(String block, String name) {
         KnownSetting known = BLOCKS.getOrDefault(block, Map.of()).get(name);
         return known == null ? name : known.canonicalName();
     }
@@ -111,7 +111,8 @@ public final class KnownSettings {
     /** Parses lines of the form {@code block name=synonym:version:version ...}. */
     private static Map<String, Map<String, KnownSetting>> readTable() {
         var blocks = new TreeMap<String, Map<String, KnownSetting>>();
-        for (String line : PackagedText.table("release/settings.txt").lines().toList()) {
+        for (String line :
+                PackagedText.readTable("release/settings.txt").lines().toList()) {
             String[] words = line.split(" ", -1);
             Map<String, KnownSetting> block = blocks.computeIfAbsent(words[0], b -> new TreeMap<>());
             for (String word : List.of(words).subList(1, words.length)) {

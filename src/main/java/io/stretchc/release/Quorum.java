@@ -10,7 +10,7 @@ public final class Quorum {
     }
 
     /** Returns how many members can fail without the loss of quorum. */
-    public static int margin(int members) {
+    public static int faultTolerance(int members) {
         return members - of(members);
     }
 }

@@ -32,7 +32,7 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
      * Parses the table. After comments and a header, each line has a setting, the kind of change, the result for each
      * version, and the reason that the newest server gave for refusing the reload.
      */
-    public static ReloadTable read(String text) {
+    public static ReloadTable parse(String text) {
         List<String[]> lines = text.lines()
                 .filter(l -> !l.startsWith("#") && !l.isBlank())
                 .map(l -> l.trim().split(" +", -1))
@@ -54,7 +54,7 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
      * @param basis the reason, with the versions that it is based on, as a clause for a message
      */
     public record Verdict(
-            @JsonProperty("reloads") boolean reloads,
+            @JsonProperty("reloads") boolean isReloadable,
             @JsonProperty("basis") String basis) {
         public static Verdict reload(String basis) {
             return new Verdict(/* reloads= */ true, basis);

@@ -103,7 +103,7 @@ public enum ServerFact {
     STREAM_SETTINGS_OF_2_10;
 
     private final String statement;
-    private final String seen;
+    private final String evidence;
     private final List<String> tests;
     private final List<VersionRange> ranges;
 
@@ -119,7 +119,7 @@ public enum ServerFact {
                 .flatMap(l -> Stream.of(l.substring(Table.TESTS.length()).split(", ", -1)))
                 .toList();
         statement = lines.get(1);
-        seen = String.join(" ", lines.subList(2, lines.size() - (tests.isEmpty() ? 0 : 1)));
+        evidence = String.join(" ", lines.subList(2, lines.size() - (tests.isEmpty() ? 0 : 1)));
         ranges = Stream.of(lines.get(0).substring(name().length() + 2).split(", ", -1))
                 .map(VersionRange::parse)
                 .toList();
@@ -127,7 +127,7 @@ public enum ServerFact {
 
     /** Holds the constants, because an enum's constructor cannot read the enum's own static fields. */
     private static final class Table {
-        static final String TEXT = PackagedText.of("release/facts.txt");
+        static final String TEXT = PackagedText.read("release/facts.txt");
         static final String TESTS = "Tests: ";
     }
 
@@ -146,8 +146,8 @@ public enum ServerFact {
     }
 
     /** Returns what was measured or read in the source code, and on which versions. */
-    public String seen() {
-        return seen;
+    public String evidence() {
+        return evidence;
     }
 
     /** Returns the names of the tests on real servers that rely on the fact, if any. */

@@ -9,8 +9,10 @@ public final class Upgrades {
     private Upgrades() {}
 
     /** Returns whether members of one cluster may run these two versions at the same time. */
-    public static boolean runTogether(ServerVersion one, ServerVersion other) {
-        return harm(one, other).or(() -> harm(other, one)).isEmpty();
+    public static boolean areCompatible(ServerVersion one, ServerVersion other) {
+        return describeIncompatibility(one, other)
+                .or(() -> describeIncompatibility(other, one))
+                .isEmpty();
     }
 
     /**
@@ -19,7 +21,7 @@ public final class Upgrades {
      * <p>When a mirror catches up across deleted messages, 2.15 sends entries that crash servers up to 2.12 at every
      * start (seen with 2.10.27 and 2.12.15 beside 2.15.1 and 2.15.3).
      */
-    public static Optional<String> harm(ServerVersion older, ServerVersion newer) {
+    public static Optional<String> describeIncompatibility(ServerVersion older, ServerVersion newer) {
         if (ServerFact.DELETED_RANGES_REPLICATED.isTrueFor(newer)
                 && !ServerFact.DELETED_RANGES_UNDERSTOOD.isTrueFor(older)) {
             return Optional.of(newer + " sends entries that crash " + older + ", again at each start");
@@ -40,8 +42,8 @@ public final class Upgrades {
      * running version, the newest version that is compatible with both comes first.
      */
     public static List<ServerVersion> path(ServerVersion oldest, ServerVersion target) {
-        return runTogether(oldest, target)
+        return areCompatible(oldest, target)
                 ? List.of(target)
-                : List.of(KnownReleases.newestCompatibleWithBoth(oldest, target), target);
+                : List.of(KnownVersions.newestCompatibleWithBoth(oldest, target), target);
     }
 }

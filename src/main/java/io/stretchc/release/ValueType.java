@@ -29,7 +29,7 @@ public enum ValueType {
 
     /** Returns the type of a setting, if it is listed. The name must be in lower case. */
     public static Optional<ValueType> of(String block, String name) {
-        return Optional.ofNullable(TABLE.get(block + "." + KnownSettings.usual(block, name)));
+        return Optional.ofNullable(TABLE.get(block + "." + KnownSettings.canonicalName(block, name)));
     }
 
     /** Describes the accepted values, for use in a message. */
@@ -61,7 +61,7 @@ public enum ValueType {
 
     private static Map<String, ValueType> readTable() {
         var table = new TreeMap<String, ValueType>();
-        for (String line : PackagedText.table("release/values.txt").lines().toList()) {
+        for (String line : PackagedText.readTable("release/values.txt").lines().toList()) {
             List<String> words = List.of(line.split(" ", -1));
             words.subList(2, words.size()).forEach(name -> table.put(words.get(0) + "." + name, valueOf(words.get(1))));
         }

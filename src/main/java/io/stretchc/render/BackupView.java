@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The results of {@code backup}, sorted by account and stream, and their rendering as text and JSON. */
-public record BackupView(List<Line> lines) {
+public record BackupView(List<StreamResult> results) {
     public BackupView {
-        lines = lines.stream()
-                .sorted(Comparator.comparing(Line::account).thenComparing(Line::stream))
+        results = results.stream()
+                .sorted(Comparator.comparing(StreamResult::account).thenComparing(StreamResult::stream))
                 .toList();
     }
 
     /** The result for one stream. */
-    public record Line(String account, String stream, Outcome outcome) {}
+    public record StreamResult(String account, String stream, Outcome outcome) {}
 
     private record Document(
             @JsonProperty("complete") boolean complete,
@@ -47,23 +47,23 @@ public record BackupView(List<Line> lines) {
             @JsonProperty("unreachable_consumers") Optional<List<String>> unreachableConsumers) {}
 
     /** Returns whether every stream was backed up with the positions of all its listed consumers. */
-    public boolean complete() {
-        return lines.stream()
+    public boolean isComplete() {
+        return results.stream()
                 .map(line -> line.outcome().manifest())
                 .allMatch(manifest ->
                         manifest != null && manifest.unreachableConsumers().isEmpty());
     }
 
     /** Describes which consumers a backup lacks, as a suffix for the line of its stream; empty if it lacks none. */
-    public static String consumerCaveat(BackupManifest manifest) {
+    public static String describeMissingConsumers(BackupManifest manifest) {
         var caveat = new StringBuilder();
         if (!manifest.unreachableConsumers().isEmpty()) {
             caveat.append("; POSITIONS NOT BACKED UP of consumers without a leader: ")
                     .append(manifest.unreachableConsumers().stream()
-                            .map(Messages::plain)
+                            .map(Messages::sanitize)
                             .collect(Collectors.joining(", ")));
         }
-        if (manifest.live().isEmpty()) {
+        if (manifest.fingerprint().isEmpty()) {
             caveat.append(
                     "; the consumers could not be listed, so any with no replica on a reachable server are missing");
         }
@@ -71,14 +71,14 @@ public record BackupView(List<Line> lines) {
     }
 
     /** Renders one line for each stream. */
-    public String text() {
+    public String renderText() {
         var text = new TextLines();
-        for (Line line : lines) {
-            String name = Messages.plain(line.account()) + " " + Messages.plain(line.stream());
+        for (StreamResult line : results) {
+            String name = Messages.sanitize(line.account()) + " " + Messages.sanitize(line.stream());
             if (line.outcome() instanceof Outcome.Failed failed) {
-                text.line("%s: NOT BACKED UP: %s", name, Messages.sentence(failed.why()));
+                text.addLine("%s: NOT BACKED UP: %s", name, Messages.sanitizeSentence(failed.reason()));
             } else {
-                text.line("%s: %s", name, describeBackup(line.outcome()));
+                text.addLine("%s: %s", name, describeBackup(line.outcome()));
             }
         }
         return text.toString();
@@ -87,31 +87,33 @@ public record BackupView(List<Line> lines) {
     private static String describeBackup(Outcome outcome) {
         BackupManifest manifest = Objects.requireNonNull(outcome.manifest());
         long bytes = manifest.files().stream()
-                .mapToLong(BackupManifest.FileSum::bytes)
+                .mapToLong(BackupManifest.FileChecksum::bytes)
                 .sum();
-        String unchanged =
-                outcome instanceof Outcome.Unchanged ? "; already backed up, unchanged since " + manifest.taken() : "";
-        return Messages.count(manifest.state().messages(), "message") + ", last sequence "
+        String unchanged = outcome instanceof Outcome.Unchanged
+                ? "; already backed up, unchanged since " + manifest.createdAt()
+                : "";
+        return Messages.formatCount(manifest.state().messages(), "message") + ", last sequence "
                 + manifest.state().lastSequence() + ", "
-                + Messages.count(manifest.consumers().size(), "consumer") + ", " + ByteSizes.format(bytes) + unchanged
-                + consumerCaveat(manifest);
+                + Messages.formatCount(manifest.consumers().size(), "consumer") + ", " + ByteSizes.format(bytes)
+                + unchanged
+                + describeMissingConsumers(manifest);
     }
 
-    public String json() {
-        return JsonResult.document(
-                new Document(complete(), lines.stream().map(BackupView::toJson).toList()));
+    public String renderJson() {
+        return JsonResult.document(new Document(
+                isComplete(), results.stream().map(BackupView::toJson).toList()));
     }
 
-    private static ObjectNode toJson(Line line) {
+    private static ObjectNode toJson(StreamResult line) {
         if (line.outcome() instanceof Outcome.Failed failed) {
-            return JsonResult.toTree(new FailedStreamJson(line.account(), line.stream(), "missing", failed.why()));
+            return JsonResult.toTree(new FailedStreamJson(line.account(), line.stream(), "missing", failed.reason()));
         }
         BackupManifest manifest = Objects.requireNonNull(line.outcome().manifest());
         ObjectNode json = JsonResult.toTree(new SavedStreamJson(
                 line.account(),
                 line.stream(),
-                line.outcome() instanceof Outcome.Made ? "made" : "unchanged",
-                manifest.taken(),
+                line.outcome() instanceof Outcome.Created ? "made" : "unchanged",
+                manifest.createdAt(),
                 manifest.state().messages(),
                 manifest.state().firstSequence(),
                 manifest.state().lastSequence(),

@@ -1,8 +1,8 @@
 package io.stretchc.render;
 
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Severity;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /**
@@ -18,9 +18,9 @@ public record DiagnosticView(List<Diagnostic> diagnostics, int accepted, int fil
 
     /** Returns one line with the number of diagnostics of each severity. */
     public String summary() {
-        String counts = Messages.count(count(Severity.ERROR), "error") + ", "
-                + Messages.count(count(Severity.WARNING), "warning") + ", "
-                + Messages.count(count(Severity.HINT), "hint") + " in " + Messages.count(files, "file");
-        return accepted == 0 ? counts : counts + "; " + Messages.count(accepted, "finding") + " accepted";
+        String counts = Messages.formatCount(count(Severity.ERROR), "error") + ", "
+                + Messages.formatCount(count(Severity.WARNING), "warning") + ", "
+                + Messages.formatCount(count(Severity.HINT), "hint") + " in " + Messages.formatCount(files, "file");
+        return accepted == 0 ? counts : counts + "; " + Messages.formatCount(accepted, "finding") + " accepted";
     }
 }

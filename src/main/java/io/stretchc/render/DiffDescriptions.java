@@ -1,14 +1,14 @@
 package io.stretchc.render;
 
 import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
-import io.stretchc.change.diff.ServerChange.Judged;
 import io.stretchc.change.diff.StreamChange;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +39,8 @@ final class DiffDescriptions {
     record StreamRow(String account, List<String> streams, String change) {
         /** Names the streams and their account. Of many streams, only the first three are named. */
         String title(UnaryOperator<String> escape) {
-            return Messages.some(streams.stream().map(escape).toList(), MAX_LISTED, 3) + " of " + escape.apply(account);
+            return Messages.joinAbbreviated(streams.stream().map(escape).toList(), MAX_LISTED, 3) + " of "
+                    + escape.apply(account);
         }
     }
 
@@ -129,18 +130,18 @@ final class DiffDescriptions {
 
     private static List<String> listReasons(ServerChange server, TopologyDiff diff) {
         if (server.former() != null) {
-            return List.of("was probably " + Messages.of(server.former().name()) + ": "
+            return List.of("was probably " + Messages.quote(server.former().name()) + ": "
                     + server.former().reason());
         }
         var reasons = new ArrayList<String>();
-        server.deciding().forEach(setting -> reasons.add(describeSetting(setting)));
-        List<Judged> accountSettings = diff.accounts().stream()
+        server.decidingSettings().forEach(setting -> reasons.add(describeSetting(setting)));
+        List<ClassifiedChange> accountSettings = diff.accounts().stream()
                 .filter(accounts -> accounts.cluster().equals(server.cluster()))
                 .flatMap(accounts -> accounts.settings().stream())
                 .toList();
         if (server.effect() == Effect.RESTART) {
             accountSettings.stream()
-                    .filter(setting -> !setting.verdict().reloads())
+                    .filter(setting -> !setting.verdict().isReloadable())
                     .map(DiffDescriptions::describeSetting)
                     .distinct()
                     .forEach(reasons::add);
@@ -151,8 +152,8 @@ final class DiffDescriptions {
     }
 
     /** Describes the change of a setting, and the evidence for whether it can be reloaded. */
-    private static String describeSetting(Judged setting) {
-        return setting.change().told() + " (" + setting.verdict().basis() + ")";
+    private static String describeSetting(ClassifiedChange setting) {
+        return setting.change().describe() + " (" + setting.verdict().basis() + ")";
     }
 
     /** Returns the streams that change, grouped by account and change. */
@@ -170,7 +171,7 @@ final class DiffDescriptions {
     private static String describeStreams(List<StreamChange> streams) {
         StreamChange first = streams.get(0);
         return switch (first.kind()) {
-            case NEW -> "new, with " + Messages.count(first.replicas().after(), "replica");
+            case NEW -> "new, with " + Messages.formatCount(first.replicas().after(), "replica");
             case GONE -> "no longer declared; it stays until a person deletes it";
             case CHANGED -> describeChangedStreams(streams);
         };
@@ -187,7 +188,8 @@ final class DiffDescriptions {
         if (!movement.isEmpty()) {
             parts.add(movement);
         }
-        parts.addAll(truncate(first.settings().stream().map(SettingChange::told).toList(), MAX_LISTED, "setting"));
+        parts.addAll(
+                truncate(first.settings().stream().map(SettingChange::describe).toList(), MAX_LISTED, "setting"));
         return String.join("; ", parts);
     }
 
@@ -203,7 +205,7 @@ final class DiffDescriptions {
         }
         int newReplicas = streams.stream().mapToInt(StreamChange::copies).sum();
         if (newReplicas > 0) {
-            String count = Messages.count(newReplicas, "copy");
+            String count = Messages.formatCount(newReplicas, "copy");
             long bytes = streams.stream().mapToLong(StreamChange::bytes).sum();
             parts.add(first.observed() ? count + ", " + ByteSizes.format(bytes) : "up to " + count);
         }
@@ -224,16 +226,16 @@ final class DiffDescriptions {
             return texts;
         }
         var shown = new ArrayList<>(texts.subList(0, limit - 1));
-        shown.add("and " + Messages.count(texts.size() - shown.size(), noun) + " more");
+        shown.add("and " + Messages.formatCount(texts.size() - shown.size(), noun) + " more");
         return shown;
     }
 
     static String listServers(List<ServerName> servers) {
-        return Messages.some(
-                servers.stream().map(server -> Messages.plain(server.text())).toList(), MAX_LISTED, MAX_LISTED - 1);
+        return Messages.joinAbbreviated(
+                servers.stream().map(server -> Messages.sanitize(server.text())).toList(), MAX_LISTED, MAX_LISTED - 1);
     }
 
     private static String listSites(List<SiteName> sites) {
-        return sites.stream().map(site -> Messages.plain(site.text())).collect(Collectors.joining(" and "));
+        return sites.stream().map(site -> Messages.sanitize(site.text())).collect(Collectors.joining(" and "));
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -41,7 +41,7 @@ record FindingGroup<T>(List<T> findings, Function<T, String> message) {
 
     /** Renders {@link #listOthers} as a paragraph, or returns an empty string if there are no others. */
     String renderOthers(Screen screen, String indent, Function<T, String> label, int limit) {
-        return hasOthers() ? screen.paragraph(indent, indent, "the same: " + listOthers(label, limit)) : "";
+        return hasOthers() ? screen.wrapParagraph(indent, indent, "the same: " + listOthers(label, limit)) : "";
     }
 
     /**
@@ -54,7 +54,7 @@ record FindingGroup<T>(List<T> findings, Function<T, String> message) {
                 .skip(1)
                 .map(other -> label.apply(other) + describeDifferences(firstNames, quotedNames(other)))
                 .toList();
-        return Messages.some(others, limit, limit);
+        return Messages.joinAbbreviated(others, limit, limit);
     }
 
     private static String describeDifferences(List<String> firstNames, List<String> otherNames) {

@@ -16,7 +16,7 @@ public final class GithubDiagnostics {
                     ? "notice"
                     : diagnostic.severity().toString();
             String endColumn = span.endLine() == span.line() ? ",endColumn=" + span.endColumn() : "";
-            text.line(
+            text.addLine(
                     "::%s file=%s,line=%s,col=%s%s,title=%s::%s",
                     command,
                     escapeProperty(diagnostic.file()),

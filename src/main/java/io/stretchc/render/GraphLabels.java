@@ -4,12 +4,12 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.PlacementName;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +39,7 @@ final class GraphLabels {
     static List<StandbyLabel> standbyLabels(ResolvedTopology topology, Site site) {
         var labels = new ArrayList<StandbyLabel>();
         for (Role role : Role.values()) {
-            List<String> names = topology.backbone().reserves(role).stream()
+            List<String> names = topology.backbone().standbys(role).stream()
                     .filter(server -> site.name().equals(server.site()))
                     .map(server -> server.name().text())
                     .toList();
@@ -83,17 +83,19 @@ final class GraphLabels {
                 .filter(stream -> Objects.equals(placement, stream.placement()))
                 .map(stream -> stream.name() + " R" + stream.replicas())
                 .toList();
-        return streams.isEmpty() ? "no stream" : Messages.some(streams, MAX_STREAMS, MAX_STREAMS);
+        return streams.isEmpty() ? "no stream" : Messages.joinAbbreviated(streams, MAX_STREAMS, MAX_STREAMS);
     }
 
     /** Returns the other clusters that gateways connect to. */
     static List<GatewaySpec.Remote> gatewayRemotes(ResolvedTopology topology) {
         GatewaySpec gateway = topology.backbone().gateway();
-        return gateway == null ? List.of() : gateway.others(topology.backbone().name());
+        return gateway == null
+                ? List.of()
+                : gateway.remotesExcept(topology.backbone().name());
     }
 
     static String leafClusterLabel(ClusterModel leaf) {
         return "leaf cluster " + leaf.name() + ", "
-                + Messages.count(leaf.servers().size(), "server");
+                + Messages.formatCount(leaf.servers().size(), "server");
     }
 }

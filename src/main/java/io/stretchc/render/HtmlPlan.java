@@ -2,8 +2,8 @@ package io.stretchc.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.ServerOutcomes.ServerOutcome;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,21 +29,22 @@ public final class HtmlPlan {
 
     /** Renders the plan with the template {@code plan.html.j2}. */
     public static String render(PlanView view, HtmlTemplate template) {
-        var page = new PlanPage<>(view, PlanPage.Source.OBSERVATION, Messages::shown, HtmlPlan::splitAtBackticks);
+        var page =
+                new PlanPage<>(view, PlanPage.Source.OBSERVATION, Messages::escapeControls, HtmlPlan::splitAtBackticks);
         List<ServerOutcome> servers = ServerOutcomes.of(view);
         boolean needsDiagram = !servers.stream().allMatch(ServerOutcome::runsThroughout);
         var variables = new Variables(
                 page.buildVariables(),
-                Messages.shown(view.applyCommand()),
-                splitAtBackticks(PlanTime.describe(view.plan())),
+                Messages.escapeControls(view.applyCommand()),
+                splitAtBackticks(PlanTimeEstimate.describe(view.plan())),
                 needsDiagram ? SiteDiagrams.layOut(servers) : List.of(),
-                Messages.shown(view.id()));
+                Messages.escapeControls(view.id()));
         return template.render(JsonResult.toMap(variables));
     }
 
     /** Splits a sentence into fragments. Every second part is between backticks, and so is code. */
     private static List<Fragment> splitAtBackticks(String sentence) {
-        String[] parts = Messages.shown(sentence).split("`", -1);
+        String[] parts = Messages.escapeControls(sentence).split("`", -1);
         return IntStream.range(0, parts.length)
                 .filter(i -> !parts[i].isEmpty())
                 .mapToObj(i -> new Fragment(i % 2 == 1, parts[i]))

@@ -4,8 +4,8 @@ import io.stretchc.change.diff.ServerChange;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.importer.TopologyImport;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.importer.TopologyImporter;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ public final class ImportText {
     public static String render(
             List<ServerChange> changes,
             List<ServerConf> servers,
-            TopologyImport.Imported imported,
+            TopologyImporter.Imported imported,
             SecretFiles secrets,
             @Nullable String secretsDirectory,
             Screen screen) {
@@ -50,20 +50,22 @@ public final class ImportText {
                 "Servers do not report these parts of their configuration. Complete those that you use:",
                 "KEY",
                 "NOT REPORTED",
-                imported.untold());
+                imported.unreported());
         report.addSecretFiles(secrets, secretsDirectory);
         report.addVariables(secrets);
-        String source = imported.untold().isEmpty() ? "these files" : "what the servers report";
+        String source = imported.unreported().isEmpty() ? "these files" : "what the servers report";
         report.addDifferences(findDifferences(changes, servers), source, servers.size());
-        return screen.lines(report.text.toString());
+        return screen.wrapLines(report.text.toString());
     }
 
     private void addSecretFiles(SecretFiles secrets, @Nullable String directory) {
         var origins = new TreeMap<String, String>();
-        for (String file : secrets.texts().keySet()) {
+        for (String file : secrets.contentByFile().keySet()) {
             origins.put(
                     file,
-                    "those of " + Messages.sentence(secrets.places().getOrDefault(file, "the addresses of routes")));
+                    "those of "
+                            + Messages.sanitizeSentence(
+                                    secrets.originsByFile().getOrDefault(file, "the addresses of routes")));
         }
         if (origins.isEmpty()) {
             return;
@@ -77,18 +79,18 @@ public final class ImportText {
         text.add(
                 directory == null
                         ? "\nImport again with `--secrets DIR` to have them written.\n"
-                        : "\nThey are in " + Messages.of(directory) + ". Copy them to each host first.\n");
+                        : "\nThey are in " + Messages.quote(directory) + ". Copy them to each host first.\n");
     }
 
     private void addVariables(SecretFiles secrets) {
-        var existing = new TreeMap<>(secrets.kept());
-        existing.replaceAll((name, position) -> Messages.sentence(position));
+        var existing = new TreeMap<>(secrets.existingVariables());
+        existing.replaceAll((name, position) -> Messages.sanitizeSentence(position));
         addTable("The servers read these variables of their environment, as now:", "VARIABLE", "USED IN", existing);
 
-        var missing = new TreeMap<>(secrets.wanted());
+        var missing = new TreeMap<>(secrets.missingVariables());
         missing.replaceAll((name, position) -> position.isEmpty()
                 ? "the addresses with user and password; copy the example from the compiled file"
-                : "that of " + Messages.sentence(position));
+                : "that of " + Messages.sanitizeSentence(position));
         addTable(
                 "The topology holds no secrets. Set these variables for the server processes, which read them only when"
                         + " they start:",
@@ -102,9 +104,9 @@ public final class ImportText {
         if (rows.isEmpty()) {
             return;
         }
-        Columns table = screen.table().add(keyHeading, valueHeading);
-        rows.forEach(table::add);
-        text.add("\n" + introduction + "\n\n" + table.text(""));
+        TextTable table = screen.newTable().addRow(keyHeading, valueHeading);
+        rows.forEach(table::addRow);
+        text.add("\n" + introduction + "\n\n" + table.render(""));
     }
 
     private void addDifferences(Collection<Difference> differences, String source, int serverCount) {
@@ -116,12 +118,12 @@ public final class ImportText {
         for (Difference difference : differences) {
             long otherPositions = difference.positions().stream().distinct().count() - 1;
             String others = otherPositions == 0 ? "" : " (and " + otherPositions + " more places)";
-            text.line(
+            text.addLine(
                     "%s: %s%s",
-                    Messages.sentence(difference.positions().get(0)),
-                    difference.change().told(),
+                    Messages.sanitizeSentence(difference.positions().get(0)),
+                    difference.change().describe(),
                     others);
-            text.line("    fix: %s", suggestFix(difference, serverCount));
+            text.addLine("    fix: %s", suggestFix(difference, serverCount));
         }
     }
 
@@ -129,10 +131,10 @@ public final class ImportText {
     private static Collection<Difference> findDifferences(List<ServerChange> changes, List<ServerConf> servers) {
         var byDescription = new LinkedHashMap<String, Difference>();
         for (ServerChange server : changes) {
-            for (ServerChange.Judged setting : server.settings()) {
+            for (ServerChange.ClassifiedChange setting : server.settings()) {
                 SettingChange change = setting.change();
                 Difference difference = byDescription.computeIfAbsent(
-                        change.told(), unused -> new Difference(change, new ArrayList<>()));
+                        change.describe(), unused -> new Difference(change, new ArrayList<>()));
                 difference.positions().add(findPosition(servers, server.name().text(), change.name()));
             }
         }
@@ -143,7 +145,7 @@ public final class ImportText {
     private static String findPosition(List<ServerConf> servers, String serverName, String setting) {
         return servers.stream()
                 .filter(server -> server.name().equals(serverName))
-                .flatMap(server -> Stream.ofNullable(server.meaning().find(setting)))
+                .flatMap(server -> Stream.ofNullable(server.settings().findLocation(setting)))
                 .map(Object::toString)
                 .findFirst()
                 .orElse(serverName);

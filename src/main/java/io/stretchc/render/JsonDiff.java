@@ -74,11 +74,11 @@ public final class JsonDiff {
                 .toList();
         return JsonResult.document(new Document(
                 diff.cluster(),
-                diff.running(),
-                diff.different(),
+                diff.runningVersion(),
+                diff.hasDifferences(),
                 diff.warnings(),
                 diff.servers().stream().map(JsonDiff::toServer).toList(),
-                diff.reserves(),
+                diff.changedStandbys(),
                 accounts,
                 diff.streams().stream().map(JsonDiff::toStream).toList(),
                 new SurvivalJson(JsonSurvival.toLosses(diff.before()), JsonSurvival.toLosses(diff.after()))));
@@ -95,11 +95,11 @@ public final class JsonDiff {
                 toServerSettings(server.settings()));
     }
 
-    private static List<ServerSettingJson> toServerSettings(List<ServerChange.Judged> settings) {
+    private static List<ServerSettingJson> toServerSettings(List<ServerChange.ClassifiedChange> settings) {
         return settings.stream()
                 .map(s -> new ServerSettingJson(
                         toSetting(s.change()),
-                        s.verdict().reloads(),
+                        s.verdict().isReloadable(),
                         s.verdict().basis()))
                 .toList();
     }

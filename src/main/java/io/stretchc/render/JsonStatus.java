@@ -66,14 +66,14 @@ public final class JsonStatus {
                 status.servers().stream().map(JsonStatus::toServer).toList(),
                 status.streams(),
                 status.undeclaredStreams(),
-                status.troubles(),
+                status.streamProblems(),
                 status.warnings(),
-                status.next(),
+                status.nextSteps(),
                 Optional.ofNullable(status.splitBrain())));
     }
 
     /** Renders the document for a cluster that could not be observed. */
-    public static String nothing(String state, String reason) {
+    public static String renderFailure(String state, String reason) {
         return JsonResult.document(new FailureDocument(state, reason));
     }
 
@@ -82,15 +82,15 @@ public final class JsonStatus {
                 server.name(),
                 server.role() == null ? null : server.role().title(),
                 server.site(),
-                server.answers(),
-                server.cutOff(),
-                server.unheard(),
+                server.isReachable(),
+                server.isPartitioned(),
+                server.isPartiallyObserved(),
                 server.version(),
                 server.jetstream(),
                 server.metaLeader(),
                 server.metaMember(),
-                server.copies(),
-                server.leads(),
+                server.replicaCount(),
+                server.leaderCount(),
                 server.missingTags(),
                 server.extraTags());
     }

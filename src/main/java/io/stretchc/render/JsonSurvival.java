@@ -2,11 +2,11 @@ package io.stretchc.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.stretchc.change.survival.Failures;
-import io.stretchc.change.survival.Group;
-import io.stretchc.change.survival.GroupFate;
+import io.stretchc.change.survival.GroupOutcome;
 import io.stretchc.change.survival.LossCase;
-import io.stretchc.change.survival.Survival;
+import io.stretchc.change.survival.RaftGroup;
+import io.stretchc.change.survival.ServerFailures;
+import io.stretchc.change.survival.SurvivalAnalysis;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -52,11 +52,11 @@ public final class JsonSurvival {
             @JsonProperty("servers") Set<ServerName> servers) {}
 
     record MetaGroupJson(
-            @JsonProperty("fate") GroupFate outcome,
+            @JsonProperty("fate") GroupOutcome outcome,
             @JsonProperty("left") int remainingPeers) {}
 
     record GroupJson(
-            @JsonProperty("kind") Group.Kind kind,
+            @JsonProperty("kind") RaftGroup.Kind kind,
             @JsonProperty("account") String account,
             @JsonProperty("name") String name,
             @JsonProperty("size") int size,
@@ -65,7 +65,7 @@ public final class JsonSurvival {
 
     record AffectedGroupJson(
             @JsonUnwrapped GroupJson group,
-            @JsonProperty("fate") GroupFate outcome,
+            @JsonProperty("fate") GroupOutcome outcome,
             @JsonProperty("left") int remainingReplicas,
             @JsonProperty("left_at_best") int remainingReplicasAtBest) {}
 
@@ -87,7 +87,7 @@ public final class JsonSurvival {
     public static String render(SurvivalTable table) {
         return JsonResult.document(new Document(
                 table.cluster(),
-                table.shares(),
+                table.metaGroupSharedWith(),
                 table.observed(),
                 table.version(),
                 table.servers(),
@@ -96,7 +96,9 @@ public final class JsonSurvival {
                 table.consumers(),
                 toLosses(table),
                 table.failures().stream().map(JsonSurvival::toFailures).toList(),
-                table.breaking().stream().flatMap(JsonSurvival::toGroupLimits).toList()));
+                table.breakingPoints().stream()
+                        .flatMap(JsonSurvival::toGroupLimits)
+                        .toList()));
     }
 
     static List<LossJson> toLosses(SurvivalTable table) {
@@ -104,30 +106,30 @@ public final class JsonSurvival {
     }
 
     private static LossJson toLoss(SurvivalTable.Row row) {
-        Survival.Effect effect = row.effect();
+        SurvivalAnalysis.Effect effect = row.effect();
         Set<ServerName> lost = effect.loss().servers();
         List<AffectedGroupJson> affectedGroups = effect.harmed().stream()
                 .map(group -> new AffectedGroupJson(
-                        toGroup(group), group.fate(lost), group.left(lost), group.leftAtBest(lost)))
+                        toGroup(group), group.outcome(lost), group.survivorsAtWorst(lost), group.survivorsAtBest(lost)))
                 .toList();
         return new LossJson(
                 toLostServers(effect.loss()),
                 new MetaGroupJson(effect.meta(), effect.votersLeft()),
-                countByOutcome(effect, Group.Kind.STREAM),
-                countByOutcome(effect, Group.Kind.CONSUMER),
+                countByOutcome(effect, RaftGroup.Kind.STREAM),
+                countByOutcome(effect, RaftGroup.Kind.CONSUMER),
                 affectedGroups,
                 Optional.ofNullable(row.recovery()));
     }
 
-    private static Map<String, Integer> countByOutcome(Survival.Effect effect, Group.Kind kind) {
+    private static Map<String, Integer> countByOutcome(SurvivalAnalysis.Effect effect, RaftGroup.Kind kind) {
         var counts = new LinkedHashMap<String, Integer>();
-        for (GroupFate outcome : GroupFate.values()) {
+        for (GroupOutcome outcome : GroupOutcome.values()) {
             counts.put(JsonResult.word(outcome), effect.count(kind, outcome));
         }
         return counts;
     }
 
-    private static FailuresJson toFailures(Failures failures) {
+    private static FailuresJson toFailures(ServerFailures failures) {
         return new FailuresJson(
                 failures.count(),
                 failures.sets(),
@@ -143,14 +145,14 @@ public final class JsonSurvival {
                 : new LostServersJson(loss.sites(), loss.servers());
     }
 
-    private static Stream<GroupLimitsJson> toGroupLimits(Survival.Breaking breaking) {
+    private static Stream<GroupLimitsJson> toGroupLimits(SurvivalAnalysis.BreakingPoint breaking) {
         List<List<SiteName>> sites =
                 breaking.losses().stream().map(LossCase::sites).toList();
         return breaking.groups().stream().map(group -> new GroupLimitsJson(toGroup(group), breaking.servers(), sites));
     }
 
-    private static GroupJson toGroup(Group group) {
+    private static GroupJson toGroup(RaftGroup group) {
         return new GroupJson(
-                group.kind(), group.account(), group.name(), group.size(), group.placed(), group.servers());
+                group.kind(), group.account(), group.name(), group.size(), group.isPlacementKnown(), group.servers());
     }
 }

@@ -2,11 +2,11 @@ package io.stretchc.render;
 
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.steps.Listing;
+import io.stretchc.recovery.steps.NameLists;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -46,10 +46,10 @@ record LossRow(String name, String account, String outcome, boolean losesData, S
     }
 
     private static int severityRank(LossEntry loss) {
-        if (loss.fate().gone()) {
+        if (loss.impact().hasNoSurvivor()) {
             return 0;
         }
-        return loss.fate().whole() ? 2 : 1;
+        return loss.impact().keepsAllMessages() ? 2 : 1;
     }
 
     private static LossRow ofStream(LossEntry loss) {
@@ -58,9 +58,9 @@ record LossRow(String name, String account, String outcome, boolean losesData, S
         return new LossRow(
                 loss.stream(),
                 loss.account(),
-                describeOutcome(loss.fate()),
-                !loss.fate().whole(),
-                loss.why(),
+                describeOutcome(loss.impact()),
+                !loss.impact().keepsAllMessages(),
+                loss.reason(),
                 label);
     }
 
@@ -70,9 +70,9 @@ record LossRow(String name, String account, String outcome, boolean losesData, S
         return new LossRow(
                 name,
                 loss.account(),
-                describeOutcome(loss.fate()),
-                loss.fate() == ConsumerLoss.Fate.LOST,
-                loss.why(),
+                describeOutcome(loss.outcome()),
+                loss.outcome() == ConsumerLoss.Outcome.LOST,
+                loss.reason(),
                 loss.stream() + " (" + consumers + ")");
     }
 
@@ -80,12 +80,12 @@ record LossRow(String name, String account, String outcome, boolean losesData, S
     private static String describeDetails(LossEntry loss) {
         LossEntry.Deletion deleted = loss.deleted();
         if (deleted != null) {
-            return (deleted.upperBound() ? "up to " : "") + Messages.count(deleted.messages(), "message");
+            return (deleted.upperBound() ? "up to " : "") + Messages.formatCount(deleted.messages(), "message");
         }
         if (loss.backup() != null) {
-            return loss.backup().sentence().replace("`", "");
+            return loss.backup().describe().replace("`", "");
         }
-        return loss.survivors().isEmpty() ? "" : Listing.all(loss.survivors()) + ", up to " + loss.lastSequence();
+        return loss.survivors().isEmpty() ? "" : NameLists.joinAll(loss.survivors()) + ", up to " + loss.lastSequence();
     }
 
     /** Returns the explanation without message counts, and without the names and numbers that the label shows. */
@@ -97,7 +97,7 @@ record LossRow(String name, String account, String outcome, boolean losesData, S
         });
     }
 
-    private static String describeOutcome(LossEntry.Fate outcome) {
+    private static String describeOutcome(LossEntry.Impact outcome) {
         return switch (outcome) {
             case MAJORITY_ALIVE -> "majority alive";
             case MINORITY_ALIVE -> "minority alive";
@@ -111,7 +111,7 @@ record LossRow(String name, String account, String outcome, boolean losesData, S
         };
     }
 
-    private static String describeOutcome(ConsumerLoss.Fate outcome) {
+    private static String describeOutcome(ConsumerLoss.Outcome outcome) {
         return switch (outcome) {
             case LOST -> "position lost";
             case GOES_BACK -> "position goes back";

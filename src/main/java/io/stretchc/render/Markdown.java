@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,12 +19,12 @@ final class Markdown {
 
     /** Escapes all markup, for names and other text that comes from a topology or a cluster. */
     static String escapeName(String text) {
-        return MARKUP.matcher(Messages.shown(text)).replaceAll("\\\\$0");
+        return MARKUP.matcher(Messages.escapeControls(text)).replaceAll("\\\\$0");
     }
 
     /** Escapes a message of stretchc. Its backticks stay, because Markdown shows the names between them literally. */
     static String escapeSentence(String text) {
-        String safeInTables = Messages.shown(text).replace("|", "\\|");
+        String safeInTables = Messages.escapeControls(text).replace("|", "\\|");
         return CODE_SPAN_OR_ANGLE_BRACKET.matcher(safeInTables).replaceAll(match -> switch (match.group()) {
             case "<" -> "&lt;";
             case ">" -> "&gt;";

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.DiffDescriptions.ServerRow;
 import io.stretchc.render.SurvivalChange.Scope;
 import java.util.ArrayList;
@@ -30,9 +30,9 @@ public final class MarkdownDiff {
             case LIVE_CLUSTER -> "How " + cluster + " differs from its topology";
             case OTHER_TOPOLOGY -> "What this change does to " + cluster;
         };
-        String body = diff.different()
+        String body = diff.hasDifferences()
                 ? renderChanges(diff, topologyFile)
-                : DiffDescriptions.describeNoChange(baseline) + "\n" + renderWarnings(diff.faults());
+                : DiffDescriptions.describeNoChange(baseline) + "\n" + renderWarnings(diff.configurationProblems());
         return "## " + title + "\n\n" + body;
     }
 
@@ -93,7 +93,7 @@ public final class MarkdownDiff {
             for (var setting : accounts.settings()) {
                 rows.add(List.of(
                         Markdown.escapeName(accounts.cluster()),
-                        Markdown.escapeSentence(setting.change().told())));
+                        Markdown.escapeSentence(setting.change().describe())));
             }
         }
         return renderTable("\n### Accounts\n", List.of("Cluster", "Change"), rows);
@@ -118,12 +118,13 @@ public final class MarkdownDiff {
     }
 
     private static String renderChecklist(TopologyDiff diff, String topologyFile) {
-        String file = Messages.shown(topologyFile);
+        String file = Messages.escapeControls(topologyFile);
         var text = new TextLines().add("\n### Check\n\n");
         if (diff.servers().stream().anyMatch(s -> s.effect() == Effect.RESTART || s.effect() == Effect.GONE)) {
-            text.line("- [ ] Before each server is stopped: `stretchc ok-to-stop SERVER %s`", file);
+            text.addLine("- [ ] Before each server is stopped: `stretchc ok-to-stop SERVER %s`", file);
         }
-        return text.line("- [ ] After the change: `stretchc verify %s`", file).toString();
+        return text.addLine("- [ ] After the change: `stretchc verify %s`", file)
+                .toString();
     }
 
     /** Renders a truncated table below its heading, or returns an empty string if it has no rows. */

@@ -2,10 +2,10 @@ package io.stretchc.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 
 /**
@@ -30,13 +30,13 @@ public final class MarkdownPlan {
         return renderTemplate(new Variables(
                 buildPage(view, PlanPage.Source.OBSERVATION),
                 command,
-                " " + PlanTime.describe(view.plan()),
+                " " + PlanTimeEstimate.describe(view.plan()),
                 ", `" + view.id() + "`"));
     }
 
     /** Renders a preview: a plan that was made from the topology alone, for a loss that has not happened. */
     public static String foreseen(Plan plan) {
-        String warning = Messages.text("""
+        String warning = Messages.format("""
                 This plan was made from the topology alone, for the worst places that it allows for the streams. It has
                 no message counts, and no conditions on streams, since they depend on the live data. When the loss has
                 happened, do not follow it: run `stretchc plan`, which checks what is left.""");
@@ -49,6 +49,6 @@ public final class MarkdownPlan {
     }
 
     private static String renderTemplate(Variables variables) {
-        return Template.plain(PackagedText.of("render/plan.md.j2")).render(JsonResult.toMap(variables));
+        return Template.plain(PackagedText.read("render/plan.md.j2")).render(JsonResult.toMap(variables));
     }
 }

@@ -1,8 +1,8 @@
 package io.stretchc.render;
 
-import io.stretchc.change.survival.Failures;
+import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,8 +12,8 @@ public final class MarkdownSurvival {
 
     public static String render(SurvivalTable table) {
         var text = new TextLines();
-        text.line("# What %s survives", Markdown.escapeName(table.cluster())).add("\n");
-        text.line("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
+        text.addLine("# What %s survives", Markdown.escapeName(table.cluster())).add("\n");
+        text.addLine("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
         SurvivalDescriptions.findGatewayCaveat(table)
                 .ifPresent(caveat -> text.add("\n" + Markdown.escapeSentence(caveat) + "\n"));
         List<List<String>> losses = SurvivalDescriptions.lossRows(table).stream()
@@ -22,9 +22,9 @@ public final class MarkdownSurvival {
         text.add(Markdown.table(SurvivalDescriptions.lossHeader(table), losses));
 
         text.add("\n## Any servers at once\n\n");
-        for (Failures failures : table.failures()) {
+        for (ServerFailures failures : table.failures()) {
             String effect = Markdown.escapeName(SurvivalDescriptions.describeFailures(failures));
-            text.line("- The loss of any %s %s.", Messages.count(failures.count(), "server"), effect);
+            text.addLine("- The loss of any %s %s.", Messages.formatCount(failures.count(), "server"), effect);
         }
 
         text.add("\n## What stops a group\n");

@@ -3,10 +3,10 @@ package io.stretchc.render;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.Site;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,25 +24,25 @@ public final class MermaidGraph {
 
     public static String render(ResolvedTopology topology) {
         var graph = new MermaidGraph(topology);
-        graph.text.line("flowchart TB");
+        graph.text.addLine("flowchart TB");
         graph.drawCluster();
         graph.drawPlacements();
         graph.drawConnectedClusters();
-        return graph.text.line("  classDef ready stroke-dasharray: 4 3").toString();
+        return graph.text.addLine("  classDef ready stroke-dasharray: 4 3").toString();
     }
 
     private void drawCluster() {
-        text.line("  subgraph cluster[%s]", quote(topology.backbone().name()));
+        text.addLine("  subgraph cluster[%s]", quote(topology.backbone().name()));
         List<Site> sites = topology.source().sites();
         for (int i = 0; i < sites.size(); i++) {
             drawSite(sites.get(i), i);
         }
-        text.line("  end");
+        text.addLine("  end");
     }
 
     private void drawSite(Site site, int index) {
-        text.line("    subgraph site%s[%s]", index, quote(GraphLabels.siteLabel(site)));
-        for (ServerModel server : topology.backbone().in(site.name())) {
+        text.addLine("    subgraph site%s[%s]", index, quote(GraphLabels.siteLabel(site)));
+        for (ServerModel server : topology.backbone().serversIn(site.name())) {
             String tags = String.join("\n", GraphLabels.distinguishingTags(topology, site, server));
             drawNode("      ", nodeId(server), server.name() + (tags.isEmpty() ? "" : "\n" + tags));
         }
@@ -51,9 +51,9 @@ public final class MermaidGraph {
                 .collect(Collectors.joining("\n"));
         if (!standbys.isEmpty()) {
             drawNode("      ", "ready" + index, standbys);
-            text.line("      class ready%s ready", index);
+            text.addLine("      class ready%s ready", index);
         }
-        text.line("    end");
+        text.addLine("    end");
     }
 
     private void drawPlacements() {
@@ -63,7 +63,7 @@ public final class MermaidGraph {
             drawNode("  ", "placement" + i, GraphLabels.placementLabel(topology, placement));
             List<String> hosts = findHostNodeIds(placement);
             if (!hosts.isEmpty()) {
-                text.line("  placement%s -.- %s", i, String.join(" & ", hosts));
+                text.addLine("  placement%s -.- %s", i, String.join(" & ", hosts));
             }
         }
     }
@@ -73,7 +73,8 @@ public final class MermaidGraph {
         var nodeIds = new ArrayList<String>();
         List<Site> sites = topology.source().sites();
         for (int i = 0; i < sites.size(); i++) {
-            List<ServerModel> servers = topology.backbone().in(sites.get(i).name());
+            List<ServerModel> servers =
+                    topology.backbone().serversIn(sites.get(i).name());
             List<String> matching = servers.stream()
                     .filter(server -> GraphLabels.canHost(server, placement))
                     .map(this::nodeId)
@@ -91,12 +92,12 @@ public final class MermaidGraph {
         List<ClusterModel> leafClusters = topology.leafClusters();
         for (int i = 0; i < leafClusters.size(); i++) {
             drawNode("  ", "leaf" + i, GraphLabels.leafClusterLabel(leafClusters.get(i)));
-            text.line("  leaf%s -->|leaf nodes| cluster", i);
+            text.addLine("  leaf%s -->|leaf nodes| cluster", i);
         }
         List<GatewaySpec.Remote> remotes = GraphLabels.gatewayRemotes(topology);
         for (int i = 0; i < remotes.size(); i++) {
             drawNode("  ", "other" + i, "cluster " + remotes.get(i).name());
-            text.line("  other%s <-->|gateway| cluster", i);
+            text.addLine("  other%s <-->|gateway| cluster", i);
         }
     }
 
@@ -120,6 +121,6 @@ public final class MermaidGraph {
         if (SPECIAL_CHARACTERS.indexOf(codePoint) >= 0) {
             return "#" + codePoint + ";";
         }
-        return Messages.shown(Character.toString(codePoint));
+        return Messages.escapeControls(Character.toString(codePoint));
     }
 }

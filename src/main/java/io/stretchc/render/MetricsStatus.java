@@ -1,8 +1,8 @@
 package io.stretchc.render;
 
-import io.stretchc.change.survival.Reserve;
+import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
-import io.stretchc.cluster.snapshot.ServerState.Trip;
+import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.MetaStatus;
@@ -85,7 +85,7 @@ public final class MetricsStatus {
      */
     public static String render(
             ClusterStatus status,
-            Reserve faultTolerance,
+            FaultTolerance faultTolerance,
             SortedMap<StreamId, Instant> backedUpUntil,
             @Nullable Instant observedAt) {
         var metrics = new MetricsStatus(status.cluster());
@@ -119,7 +119,7 @@ public final class MetricsStatus {
         }
         beginGauge("meta_members", "Members that the meta group counts.").addSample(meta.size());
         beginGauge("meta_quorum_margin", "Further members that the meta group can lose; below 0, it cannot decide.")
-                .addSample(meta.live() - meta.needed());
+                .addSample(meta.liveMembers() - meta.quorum());
         beginGauge(
                         "meta_rescue",
                         "Whether a rescue is running, so that the majority rule does not protect the cluster.")
@@ -128,9 +128,9 @@ public final class MetricsStatus {
 
     private void addServers(List<ServerStatus> servers) {
         beginGauge("server_up", "Whether a server of the topology answers, or is heard by the meta leader.")
-                .addServerSamples(servers, s -> oneIf(s.answers() || s.unheard()));
+                .addServerSamples(servers, s -> oneIf(s.isReachable() || s.isPartiallyObserved()));
         beginGauge("server_cut_off", "Whether a server accepts connections but is not reachable through the cluster.")
-                .addServerSamples(servers, s -> oneIf(s.cutOff()));
+                .addServerSamples(servers, s -> oneIf(s.isPartitioned()));
         beginGauge(
                         "server_jetstream_disabled",
                         "Whether a server answers but has JetStream off, as after its disk was full.")
@@ -138,7 +138,8 @@ public final class MetricsStatus {
         beginGauge("server_meta_leader", "Whether a server leads the meta group.")
                 .addServerSamples(servers, s -> oneIf(s.metaLeader()));
         beginGauge("server_slow_links", "Routes and gateways that a server has closed since its start, as too slow.")
-                .addServerSamples(servers, s -> s.seen() == null ? 0 : s.seen().slow());
+                .addServerSamples(
+                        servers, s -> s.observed() == null ? 0 : s.observed().slowLinkCount());
         List<ServerStatus> withStartTime =
                 servers.stream().filter(s -> s.started() != null).toList();
         beginGauge("server_start_time_seconds", "Time at which a server was started.")
@@ -169,7 +170,7 @@ public final class MetricsStatus {
         var fastest = new TreeMap<List<String>, Duration>(Comparator.comparing(List::toString));
         for (ServerStatus server : servers) {
             String fromSite = siteByServer.get(server.name());
-            for (Trip route : server.trips()) {
+            for (RoundTrip route : server.roundTrips()) {
                 String toSite = siteByServer.get(route.to());
                 if (fromSite != null && toSite != null && !fromSite.equals(toSite)) {
                     List<String> sitePair = Stream.of(fromSite, toSite).sorted().toList();
@@ -183,24 +184,25 @@ public final class MetricsStatus {
     private void addProblemCounts(ClusterStatus status) {
         Gauge streams = beginGauge("streams_in_trouble", "Streams that have this problem.");
         for (ProblemKind kind : ProblemKind.values()) {
-            if (!kind.ofServers()) {
+            if (!kind.isClusterScoped()) {
                 streams.addSample(
-                        Problem.streams(status.troubles(), problem -> problem.reason() == kind),
+                        Problem.countStreams(status.streamProblems(), problem -> problem.kind() == kind),
                         new Label("trouble", JsonResult.word(kind)));
             }
         }
         Gauge servers = beginGauge("servers_in_trouble", "Servers that have this problem.");
         for (ProblemKind kind : ProblemKind.values()) {
-            if (kind.ofServers()) {
+            if (kind.isClusterScoped()) {
                 // A problem that names no server counts as one, so that its alert fires.
                 long count = Math.max(
-                        Problem.servers(status.faults(), kind).size(), oneIf(Problem.has(status.faults(), kind)));
+                        Problem.affectedServers(status.clusterProblems(), kind).size(),
+                        oneIf(Problem.containsKind(status.clusterProblems(), kind)));
                 servers.addSample(count, new Label("trouble", JsonResult.word(kind)));
             }
         }
     }
 
-    private void addFaultTolerance(Reserve faultTolerance) {
+    private void addFaultTolerance(FaultTolerance faultTolerance) {
         if (faultTolerance.streams().isPresent()) {
             beginGauge(
                             "stream_quorum_margin",
@@ -228,9 +230,9 @@ public final class MetricsStatus {
     /** Writes the header of a metric. One whose name ends in {@code _seconds} declares that unit. */
     private Gauge beginGauge(String shortName, String help) {
         String name = "stretchc_" + shortName;
-        text.line("# HELP %s %s", name, help).line("# TYPE %s gauge", name);
+        text.addLine("# HELP %s %s", name, help).addLine("# TYPE %s gauge", name);
         if (name.endsWith("_seconds")) {
-            text.line("# UNIT %s seconds", name);
+            text.addLine("# UNIT %s seconds", name);
         }
         return new Gauge(name);
     }

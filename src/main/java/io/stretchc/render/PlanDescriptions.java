@@ -5,8 +5,8 @@ import static io.stretchc.recovery.steps.Trait.EMPTIES_STORE;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Risk;
@@ -29,14 +29,14 @@ final class PlanDescriptions {
 
     /** Returns the text that is shown instead of a plan without steps. */
     static String describeEmptyPlan(Plan plan) {
-        return "No changes to cluster " + Messages.of(plan.cluster()) + ". "
+        return "No changes to cluster " + Messages.quote(plan.cluster()) + ". "
                 + plan.strategy().reason();
     }
 
     /** Says how many steps the plan has, and which one is the point of no return. */
     static String summarizeSteps(Plan plan) {
         List<Step> steps = plan.steps();
-        String count = Messages.count(steps.size(), "step");
+        String count = Messages.formatCount(steps.size(), "step");
         for (int i = 0; i < steps.size(); i++) {
             if (plan.turnsAt(steps.get(i))) {
                 return count + "; from step " + (i + 1) + " on, there is no way back.";
@@ -53,7 +53,7 @@ final class PlanDescriptions {
                 .toList();
         // A change of the topology starts only new servers with an empty store, and those have no data to lose.
         if (!emptiedServers.isEmpty() && !plan.scenario().changesTopology()) {
-            return "The JetStream data on " + Messages.all(emptiedServers)
+            return "The JetStream data on " + Messages.quoteAll(emptiedServers)
                     + " is deleted. Copy it first if you miss messages.";
         }
         List<Step> streamChanges = plan.steps().stream()
@@ -78,7 +78,7 @@ final class PlanDescriptions {
     }
 
     private static boolean movesReplicaOrLeader(Action action) {
-        return action.is(CHANGES_REPLICAS) || action.leavesStream() != null || action.is(MOVES_LEADER);
+        return action.is(CHANGES_REPLICAS) || action.removedStreamPeer() != null || action.is(MOVES_LEADER);
     }
 
     /** Names the technique that restores the meta quorum, or returns an empty string if the plan needs none. */

@@ -3,8 +3,8 @@ package io.stretchc.render;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
@@ -155,7 +155,7 @@ record PlanPage<S>(PlanView view, Source source, UnaryOperator<String> formatNam
     private List<S> formatConditions(List<Condition> conditions) {
         return conditions.stream()
                 .filter(condition -> source == Source.OBSERVATION || condition.stream() == null)
-                .map(Condition::sentence)
+                .map(Condition::describe)
                 .map(formatSentence)
                 .toList();
     }
@@ -166,12 +166,12 @@ record PlanPage<S>(PlanView view, Source source, UnaryOperator<String> formatNam
                 && step.action().is(WAITS);
         String expect = mentionsPlaceholder
                 ? "the replicas on reachable servers are current, and have every message that survived"
-                : step.byHand().expect();
+                : step.byHand().instructions();
         List<String> commands = step.byHand().commands();
         return new ManualStepVariables<>(
-                Messages.shown(step.id().text()),
+                Messages.escapeControls(step.id().text()),
                 formatSentence.apply(expect),
-                commands.stream().map(Messages::shown).toList(),
+                commands.stream().map(Messages::escapeControls).toList(),
                 Markdown.fenceFor(commands));
     }
 }

@@ -42,9 +42,9 @@ public record PlanView(
 
     /** Returns the command that applies the plan, with the approvals that it needs. */
     String applyCommand() {
-        var command = new StringBuilder("stretchc apply " + ShellWord.of(file));
+        var command = new StringBuilder("stretchc apply " + ShellWord.quote(file));
         command.append(plan.irreversible().isEmpty() ? " --yes" : " --approve " + Plan.shortId(id));
-        plan.attested().forEach(site -> command.append(" --attest-lost " + ShellWord.of(site.text())));
+        plan.attested().forEach(site -> command.append(" --attest-lost " + ShellWord.quote(site.text())));
         if (!plan.attested().isEmpty()) {
             command.append(" --reason \"...\"");
         }

@@ -3,10 +3,10 @@ package io.stretchc.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -106,7 +106,7 @@ public final class SarifDiagnostics {
     }
 
     private static String toUri(String file) {
-        String path = Messages.percent(file.replace('\\', '/'), "/._-~");
+        String path = Messages.percentEncode(file.replace('\\', '/'), "/._-~");
         return file.startsWith("/") ? "file://" + path : path;
     }
 

@@ -46,12 +46,12 @@ public record Screen(int columns, boolean colour) {
      * @param firstPrefix the start of the first line
      * @param otherPrefix the start of the other lines
      */
-    public String paragraph(String firstPrefix, String otherPrefix, String text) {
+    public String wrapParagraph(String firstPrefix, String otherPrefix, String text) {
         return wrap(firstPrefix, otherPrefix, text, isTerminal() ? columns : FILE_PARAGRAPH_WIDTH);
     }
 
     /** Wraps each line that is wider than the terminal, with a hanging indent. Lines in a file stay intact for grep. */
-    public String lines(String text) {
+    public String wrapLines(String text) {
         if (!isTerminal()) {
             return text;
         }
@@ -62,7 +62,7 @@ public record Screen(int columns, boolean colour) {
     /**
      * Reflows the paragraphs and bullets of a page that was written for 90 columns. Indented examples stay as they are.
      */
-    public String page(String text) {
+    public String reflowPage(String text) {
         if (!isTerminal()) {
             return text;
         }
@@ -81,8 +81,8 @@ public record Screen(int columns, boolean colour) {
     }
 
     /** Creates an empty table that fits this screen. */
-    public Columns table() {
-        return new Columns(this);
+    public TextTable newTable() {
+        return new TextTable(this);
     }
 
     boolean isTerminal() {

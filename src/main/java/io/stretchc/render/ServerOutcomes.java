@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -120,37 +120,37 @@ final class ServerOutcomes {
             if (removed != null) {
                 metaPeers.add(removed);
             }
-            if (action.starts() != null && action.role() == Role.STAND_IN) {
-                metaPeers.add(action.starts());
+            if (action.startedServer() != null && action.role() == Role.STAND_IN) {
+                metaPeers.add(action.startedServer());
             }
-            if (action.stops() != null && action.role() != null) {
-                rolesOfStoppedServers.put(action.stops(), action.role());
+            if (action.stoppedServer() != null && action.role() != null) {
+                rolesOfStoppedServers.put(action.stoppedServer(), action.role());
             }
         }
     }
 
     private void applyStep(Step step) {
         Action action = step.action();
-        if (action.is(COUNTS_SERVERS)) {
+        if (action.is(CHECKS_REACHABILITY)) {
             step.after().forEach(this::addInitialServers);
         }
-        if (action.starts() != null && action.site() != null) {
-            markStarted(action.starts(), action.site(), action.role());
+        if (action.startedServer() != null && action.site() != null) {
+            markStarted(action.startedServer(), action.site(), action.role());
         }
         ServerName removed = findRemovedServer(action);
         if (removed != null) {
             markRemoved(removed);
         }
-        if (action.stops() != null) {
-            markStopped(action.stops());
+        if (action.stoppedServer() != null) {
+            markStopped(action.stoppedServer());
         }
     }
 
     private void addInitialServers(Condition condition) {
-        for (ServerName server : condition.answering()) {
+        for (ServerName server : condition.reachableServers()) {
             addIfAbsent(server, sideByName(server), State.RUNNING);
         }
-        for (ServerName server : condition.silent()) {
+        for (ServerName server : condition.unreachableServers()) {
             // In a plan about a site, the unreachable servers are those of that site.
             Side side = plan.scenario().site() != null ? Side.SUBJECT : sideByName(server);
             addIfAbsent(server, side, metaPeers.contains(server) ? State.UNREACHABLE : State.MUST_NOT_RUN);
@@ -235,7 +235,7 @@ final class ServerOutcomes {
 
     /** Returns the server that the action removes from the meta group. A peer without a name is not drawn. */
     private static @Nullable ServerName findRemovedServer(Action action) {
-        Peer peer = action.leavesMetaGroup();
+        Peer peer = action.removedMetaPeer();
         return peer == null ? null : peer.name();
     }
 }

@@ -11,13 +11,13 @@ import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
-import io.stretchc.recovery.steps.Listing;
+import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.NatsCommand;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
@@ -33,7 +33,7 @@ import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.RecreateStream;
 import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
-import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
@@ -47,7 +47,7 @@ import java.util.Optional;
  */
 record ShellActions(Step step) implements Action.Visitor<List<String>> {
     @Override
-    public List<String> takeCensus(TakeCensus action) {
+    public List<String> preflightCheck(PreflightCheck action) {
         return step.byHand().commands();
     }
 
@@ -58,14 +58,14 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> copyStores(CopyStores action) {
-        return List.of(askOperator(step.byHand().expect() + ": " + Listing.all(action.copies())
+        return List.of(askOperator(step.byHand().instructions() + ": " + NameLists.joinAll(action.serversToCopy())
                 + ". Follow symbolic links (`cp -aL`), and check that no copy is empty."));
     }
 
     @Override
     public List<String> startServer(StartServer action) {
         String store = action.blank() ? ". The store must be empty or missing: rename an old one first." : "";
-        return List.of(askOperator(step.byHand().expect() + store));
+        return List.of(askOperator(step.byHand().instructions() + store));
     }
 
     @Override
@@ -165,7 +165,8 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> recreateStream(RecreateStream action) {
-        return List.of(deleteStream(), askOperator(step.byHand().expect() + ": " + String.join(", ", action.tags())));
+        return List.of(
+                deleteStream(), askOperator(step.byHand().instructions() + ": " + String.join(", ", action.tags())));
     }
 
     @Override
@@ -185,7 +186,7 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> removeStreamPeer(RemoveStreamPeer action) {
-        ServerName member = action.server() == null ? new ServerName(action.peer()) : action.server();
+        ServerName member = action.server() == null ? new ServerName(action.peerId()) : action.server();
         String removed = "off " + quoteName(member.text()) + " " + step.command(NatsCommand.INFO);
         return List.of(
                 removed + " || " + retryUntilSuccess(unreachabilityGuard(member) + step.command(NatsCommand.REMOVE)),
@@ -193,14 +194,14 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     }
 
     @Override
-    public List<String> resumeCopying(ResumeCopying action) {
+    public List<String> resumeSourcing(ResumeSourcing action) {
         return commandsOrOperator();
     }
 
     @Override
     public List<String> verifyCluster(VerifyCluster action) {
         var lines = new ArrayList<>(step.byHand().commands());
-        lines.add("confirm " + quoteMessage(step.byHand().expect()) + " "
+        lines.add("confirm " + quoteMessage(step.byHand().instructions()) + " "
                 + quoteMessage("`stretchc verify` checks more."));
         return lines;
     }
@@ -209,7 +210,7 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     private List<String> commandsOrOperator() {
         List<String> commands = step.byHand().commands();
         if (commands.isEmpty()) {
-            return List.of(askOperator(step.byHand().expect()));
+            return List.of(askOperator(step.byHand().instructions()));
         }
         return commands.stream()
                 .map(command -> command.startsWith("nats request ") ? "accepted " + command : command)
@@ -223,14 +224,14 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
      */
     private List<String> editKeepingMetadata(StreamId stream) {
         String command = step.command(NatsCommand.EDIT);
-        List<String> words = ShellWord.words(command).orElse(List.of());
+        List<String> words = ShellWord.splitLine(command).orElse(List.of());
         Optional<String> context =
                 words.stream().filter(word -> word.startsWith("--context=")).findFirst();
         if (context.isEmpty() || words.stream().noneMatch(word -> word.startsWith("--metadata="))) {
             return commandsOrOperator();
         }
-        return List.of(
-                retryUntilSuccess("keeping_metadata " + ShellWord.line(context.get(), stream.name()) + " " + command));
+        return List.of(retryUntilSuccess(
+                "keeping_metadata " + ShellWord.joinQuoted(context.get(), stream.name()) + " " + command));
     }
 
     /** Before 2.11 a step-down cannot name the next leader, so it is repeated until the result of the step holds. */
@@ -244,7 +245,7 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
      */
     private String unreachabilityGuard(ServerName server) {
         boolean mustBeUnreachable =
-                step.before().stream().anyMatch(c -> c.silent().contains(server));
+                step.before().stream().anyMatch(c -> c.unreachableServers().contains(server));
         return mustBeUnreachable ? "quietly " + quoteName(server.text()) + " " : "";
     }
 

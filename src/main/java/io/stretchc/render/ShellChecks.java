@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** How a shell runbook checks each kind of condition. The shell functions are defined in {@code plan.sh}. */
 record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellCheck> {
     @Override
-    public ShellCheck unreachable(ServerCondition.Silent condition) {
+    public ShellCheck unreachable(ServerCondition.Unreachable condition) {
         return automatic("silent " + quoteNames(condition.servers()));
     }
 
@@ -27,7 +27,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck jetStreamEnabled(ServerCondition.Answering condition) {
+    public ShellCheck jetStreamEnabled(ServerCondition.JetStreamEnabled condition) {
         return automatic("answering " + quoteNames(condition.servers()));
     }
 
@@ -43,7 +43,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck runsVersion(ServerCondition.RunsRelease condition) {
+    public ShellCheck runsVersion(ServerCondition.RunsVersion condition) {
         return automatic("runs_version " + quoteName(condition.server().text()) + " "
                 + quoteName(condition.version().toString()));
     }
@@ -54,27 +54,27 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck jetStreamDisabled(ServerCondition.SwitchedOff condition) {
+    public ShellCheck jetStreamDisabled(ServerCondition.JetStreamDisabled condition) {
         return automatic("switched_off " + quoteName(condition.server().text()));
     }
 
     @Override
-    public ShellCheck metaLeaderElected(MetaCondition.MetaLed condition) {
+    public ShellCheck metaLeaderElected(MetaCondition.MetaLeaderElected condition) {
         return automatic("led");
     }
 
     @Override
-    public ShellCheck noMetaLeaderClaim(MetaCondition.NobodyLeads condition) {
+    public ShellCheck noMetaLeaderClaim(MetaCondition.NoMetaLeaderClaim condition) {
         return automatic("unled");
     }
 
     @Override
-    public ShellCheck metaSnapshotSaved(MetaCondition.MetaSaved condition) {
+    public ShellCheck metaSnapshotSaved(MetaCondition.MetaSnapshotSaved condition) {
         return manual("Wait for a minute in which no stream or consumer is created, changed or deleted.");
     }
 
     @Override
-    public ShellCheck noMetaLeaderKnown(MetaCondition.NoMetaLeader condition) {
+    public ShellCheck noMetaLeaderKnown(MetaCondition.NoMetaLeaderKnown condition) {
         return automatic("leaderless");
     }
 
@@ -104,7 +104,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck reportedOffline(MetaCondition.KnownDead condition) {
+    public ShellCheck reportedOffline(MetaCondition.ReportedOffline condition) {
         return manual("See " + metaReport() + ".");
     }
 
@@ -114,27 +114,27 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck quorumWithout(MetaCondition.MajorityWithout condition) {
+    public ShellCheck quorumWithout(MetaCondition.QuorumWithout condition) {
         return manual(
-                "Run `stretchc ok-to-stop " + ShellWord.of(condition.server().text()) + " TOPOLOGY`, or see "
+                "Run `stretchc ok-to-stop " + ShellWord.quote(condition.server().text()) + " TOPOLOGY`, or see "
                         + metaReport() + " and `nats stream report` in each account.");
     }
 
     @Override
-    public ShellCheck replicaHasSequence(StreamCondition.CopyHeld condition) {
+    public ShellCheck replicaHasSequence(StreamCondition.ReplicaHasSequence condition) {
         return automatic("held_by " + quoteName(condition.server().text()) + " " + condition.lastSequence() + " "
                 + accountAndStream(condition));
     }
 
     @Override
-    public ShellCheck streamNeverWritten(StreamCondition.NothingHeld condition) {
+    public ShellCheck streamNeverWritten(StreamCondition.StreamNeverWritten condition) {
         return automatic("never_written " + accountAndStream(condition));
     }
 
     @Override
     public ShellCheck streamTagged(StreamCondition.StreamTagged condition) {
         String tags = condition.tags().stream().map(ShellText::toServerJson).collect(Collectors.joining(","));
-        return automatic("placed " + ShellWord.of(tags) + " " + accountAndStream(condition));
+        return automatic("placed " + ShellWord.quote(tags) + " " + accountAndStream(condition));
     }
 
     @Override
@@ -143,7 +143,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck streamFullyReplicated(StreamCondition.StreamWhole condition) {
+    public ShellCheck streamFullyReplicated(StreamCondition.StreamFullyReplicated condition) {
         return partial(
                 "whole " + condition.replicas() + " " + condition.lastSequence() + " " + streamInfoCommand(condition),
                 "The stream is checked; for its consumers, see " + consumerReport(condition) + ".",
@@ -157,26 +157,27 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     @Override
-    public ShellCheck streamNotOnServers(StreamCondition.StreamOff condition) {
+    public ShellCheck streamNotOnServers(StreamCondition.StreamNotOnServers condition) {
         return automatic(condition.servers().stream()
                 .map(server -> "off " + quoteName(server.text()) + " " + streamInfoCommand(condition))
                 .collect(Collectors.joining(" && ")));
     }
 
     @Override
-    public ShellCheck streamLeaderAmong(StreamCondition.StreamLed condition) {
+    public ShellCheck streamLeaderAmong(StreamCondition.StreamLeaderAmong condition) {
         return automatic(condition.servers().stream()
                 .map(server -> "led_by " + quoteName(server.text()) + " " + streamInfoCommand(condition))
                 .collect(Collectors.joining(" || ", "{ ", "; }")));
     }
 
     @Override
-    public ShellCheck streamWithoutPeer(StreamCondition.StreamOffPeer condition) {
+    public ShellCheck streamWithoutPeer(StreamCondition.StreamWithoutPeer condition) {
         return manual("See `" + streamInfoCommand(condition) + "` and " + consumerReport(condition) + ".");
     }
 
     private String serverRequestHint(String subcommand, ServerName server) {
-        return "`nats " + subcommand + " " + ShellWord.of("--name=" + server.text()) + " " + contexts.system() + "`.";
+        return "`nats " + subcommand + " " + ShellWord.quote("--name=" + server.text()) + " " + contexts.system()
+                + "`.";
     }
 
     private String metaReport() {
@@ -192,7 +193,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     }
 
     private static String accountAndStream(StreamCondition condition) {
-        return ShellWord.of(condition.stream().account()) + " "
+        return ShellWord.quote(condition.stream().account()) + " "
                 + quoteName(condition.stream().name());
     }
 }

@@ -28,19 +28,20 @@ final class ShellContexts {
 
     /** Returns the option for the system account, quoted for a shell. */
     String system() {
-        return ShellWord.of(system);
+        return ShellWord.quote(system);
     }
 
     /** Returns a command of the {@code nats} CLI for a stream, such as {@code stream info}. */
     String streamCommand(String subcommand, StreamId stream) {
         String option = optionByAccount.getOrDefault(stream.account(), CONTEXT_OPTION + stream.account());
         String endOfOptions = stream.name().startsWith("-") ? " --" : "";
-        return "nats " + subcommand + " " + ShellWord.of(option) + endOfOptions + " " + ShellWord.of(stream.name());
+        return "nats " + subcommand + " " + ShellWord.quote(option) + endOfOptions + " "
+                + ShellWord.quote(stream.name());
     }
 
     private static Optional<String> findContextOption(Step step) {
         return step.byHand().commands().stream()
-                .flatMap(command -> ShellWord.words(command).stream())
+                .flatMap(command -> ShellWord.splitLine(command).stream())
                 .flatMap(List::stream)
                 .filter(word -> word.startsWith(CONTEXT_OPTION))
                 .findFirst();

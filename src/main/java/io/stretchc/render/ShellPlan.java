@@ -1,14 +1,14 @@
 package io.stretchc.render;
 
-import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 import static io.stretchc.render.ShellText.quoteMessage;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.template.PackagedText;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.Listing;
+import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -39,18 +39,20 @@ public final class ShellPlan {
 
     private String renderScript(String id) {
         var text = new StringBuilder("#!/bin/sh\n");
-        text.append("# " + Messages.shown(plan.scenario().title()) + "\n# plan " + Messages.shown(id) + "\n");
-        plan.warnings().forEach(warning -> text.append("# ! " + Messages.shown(warning) + "\n"));
+        text.append("# " + Messages.escapeControls(plan.scenario().title()) + "\n# plan " + Messages.escapeControls(id)
+                + "\n");
+        plan.warnings().forEach(warning -> text.append("# ! " + Messages.escapeControls(warning) + "\n"));
         text.append("SYSTEM=" + contexts.system() + "\n");
         text.append("CLUSTER=" + ShellText.quoteName(plan.cluster()) + "\n");
-        text.append("[ -n \"${PROGRESS:-}\" ] || PROGRESS=" + ShellWord.of(progressFile(id)) + "\n");
-        text.append(PackagedText.of("render/plan.sh"));
+        text.append("[ -n \"${PROGRESS:-}\" ] || PROGRESS=" + ShellWord.quote(progressFile(id)) + "\n");
+        text.append(PackagedText.read("render/plan.sh"));
         if (plan.steps().stream().anyMatch(step -> step.action().backup() != null)) {
             text.append(": \"${BACKUPS:?put BACKUPS=DIRECTORY, the directory of the backups, before the command}\"\n");
         }
         for (Step step : plan.steps()) {
             String stepId = quoteMessage(step.id().text());
-            text.append("\n# " + Messages.shown(step.id().text()) + ": " + Messages.shown(step.reason()) + "\n");
+            text.append("\n# " + Messages.escapeControls(step.id().text()) + ": "
+                    + Messages.escapeControls(step.reason()) + "\n");
             text.append("if begin " + stepId + " " + quoteMessage(step.action().title()) + "; then\n");
             renderStep(step).forEach(line -> text.append("  " + line + "\n"));
             text.append("  finish " + stepId + "\nfi\n");
@@ -86,8 +88,7 @@ public final class ShellPlan {
      * all postconditions, or if the action is never skipped.
      */
     private Optional<String> findAlreadyAppliedTest(Step step) {
-        boolean alwaysRuns =
-                step.action().is(CALLED_IN_ANY_CASE) && step.action().leavesMetaGroup() == null;
+        boolean alwaysRuns = step.action().is(NEVER_SKIPPED) && step.action().removedMetaPeer() == null;
         if (alwaysRuns || step.action().is(WAITS) || step.after().isEmpty()) {
             return Optional.empty();
         }
@@ -110,21 +111,21 @@ public final class ShellPlan {
         var lines = new ArrayList<String>();
         String test = condition.accept(checks).test();
         StreamId stream = condition.stream();
-        if (!condition.silent().isEmpty()) {
-            lines.add("silent " + ShellText.quoteNames(condition.silent()) + " || fail "
-                    + quoteMessage(
-                            "a server answers that must be down before this step: " + Listing.any(condition.silent())));
+        if (!condition.unreachableServers().isEmpty()) {
+            lines.add("silent " + ShellText.quoteNames(condition.unreachableServers()) + " || fail "
+                    + quoteMessage("a server answers that must be down before this step: "
+                            + NameLists.joinAlternatives(condition.unreachableServers())));
             if (test != null) {
                 return lines;
             }
         }
         if (condition.protectsMessages() && test != null && stream != null) {
             return List.of(test + " || fail "
-                    + quoteMessage(Messages.text(
+                    + quoteMessage(Messages.format(
                             """
                     before this step, it must hold that %s. Either clients wrote to it, or a restore was interrupted,
                     or no server answers. If nobody needs these messages, delete the stream with %s, then run this
-                    script again""", condition.sentence(), "`" + contexts.streamCommand("stream rm -f", stream) + "`")));
+                    script again""", condition.describe(), "`" + contexts.streamCommand("stream rm -f", stream) + "`")));
         }
         lines.addAll(renderCheck(step, condition));
         return lines;
@@ -132,18 +133,18 @@ public final class ShellPlan {
 
     /** Returns the lines that wait for the test of a condition, and ask the operator about what it does not cover. */
     private List<String> renderCheck(Step step, Condition condition) {
-        if (condition.empty()) {
+        if (condition.isEmpty()) {
             return List.of();
         }
         ShellCheck check = condition.accept(checks);
         var lines = new ArrayList<String>();
         if (check.test() != null) {
             lines.add("holds() { " + check.test() + "; }");
-            lines.add(ShellText.retryLine(step, condition.sentence(), "holds"));
+            lines.add(ShellText.retryLine(step, condition.describe(), "holds"));
         }
         if (check.hint() != null) {
             String unless = check.waiver() == null ? "" : check.waiver() + " || ";
-            lines.add(unless + "confirm " + quoteMessage(condition.sentence()) + " " + quoteMessage(check.hint()));
+            lines.add(unless + "confirm " + quoteMessage(condition.describe()) + " " + quoteMessage(check.hint()));
         }
         return lines;
     }

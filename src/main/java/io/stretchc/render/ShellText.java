@@ -1,9 +1,9 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
@@ -15,18 +15,18 @@ final class ShellText {
 
     /** Quotes a text for the operator as one shell word. */
     static String quoteMessage(String text) {
-        return ShellWord.of(Messages.shown(text));
+        return ShellWord.quote(Messages.escapeControls(text));
     }
 
     /** Returns a string as nats-server writes it in JSON, with its double quotes. */
     static String toServerJson(String text) {
-        return JsonText.inGo(JsonResult.line(text));
+        return JsonText.escapeLikeGo(JsonResult.line(text));
     }
 
     /** Escapes a name as nats-server does in JSON, and quotes it as one shell word. Scripts search replies for it. */
     static String quoteName(String name) {
         String json = toServerJson(name);
-        return ShellWord.of(json.substring(1, json.length() - 1));
+        return ShellWord.quote(json.substring(1, json.length() - 1));
     }
 
     /** Quotes each server name as by {@link #quoteName}. */

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.ServerOutcomes.ServerOutcome;
 import io.stretchc.render.ServerOutcomes.State;
 import java.util.List;
@@ -63,10 +63,10 @@ final class SiteDiagrams {
                         .toList();
         int rows = (drawn.size() + COLUMNS - 1) / COLUMNS;
         String description = servers.stream()
-                .map(server -> Messages.shown(server.name().text()) + " " + describe(server))
+                .map(server -> Messages.escapeControls(server.name().text()) + " " + describe(server))
                 .collect(Collectors.joining("; "));
         return new SiteBox(
-                Messages.shortened(servers.get(0).siteLabel(), MAX_SITE_NAME_LENGTH),
+                Messages.truncate(servers.get(0).siteLabel(), MAX_SITE_NAME_LENGTH),
                 HEADER_HEIGHT + rows * ROW_HEIGHT + BOTTOM_MARGIN,
                 IntStream.range(0, drawn.size())
                         .mapToObj(i -> layOutServer(drawn.get(i), i))
@@ -81,8 +81,8 @@ final class SiteDiagrams {
         return new ServerBox(
                 LEFT_MARGIN + index % COLUMNS * COLUMN_WIDTH,
                 HEADER_HEIGHT + index / COLUMNS * ROW_HEIGHT,
-                Messages.shown(name),
-                Messages.shortened(name, MAX_SERVER_NAME_LENGTH),
+                Messages.escapeControls(name),
+                Messages.truncate(name, MAX_SERVER_NAME_LENGTH),
                 describe(server),
                 server.after(),
                 isCrossedOut);
@@ -96,7 +96,8 @@ final class SiteDiagrams {
         boolean wasUnreachable = server.before() == State.UNREACHABLE;
         String formerState = wasUnreachable ? "no answer, " : "";
         String outcome = switch (server.after()) {
-            case RUNNING -> server.replicas() == 0 ? "runs" : "runs, has " + Messages.count(server.replicas(), "copy");
+            case RUNNING ->
+                server.replicas() == 0 ? "runs" : "runs, has " + Messages.formatCount(server.replicas(), "copy");
             case UNREACHABLE -> "no answer";
             case MUST_NOT_RUN -> "must not answer";
             case STARTED -> wasUnreachable ? "comes back" : "new";

@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -91,7 +91,7 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
                 .toList();
         return otherSubjects.isEmpty()
                 ? sentence
-                : sentence + "; the same for " + Messages.some(otherSubjects, MAX_NAMES_IN_TITLE, 2);
+                : sentence + "; the same for " + Messages.joinAbbreviated(otherSubjects, MAX_NAMES_IN_TITLE, 2);
     }
 
     /** Returns the group with the shortest round that repeats at this index, or else the single step. */

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.change.stop.CatchUp;
 import io.stretchc.change.stop.Obstacle;
 import io.stretchc.change.stop.StopAnswer;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /**
@@ -32,45 +32,48 @@ public final class StopView {
             @JsonProperty("caught_up") boolean caughtUp,
             @JsonUnwrapped CatchUp progress) {}
 
-    public static String text(StopAnswer answer, Screen screen) {
-        return screen.lines(answer.yes() ? renderApproval(answer) : renderRefusal(answer, screen));
+    public static String renderText(StopAnswer answer, Screen screen) {
+        return screen.wrapLines(answer.isSafe() ? renderApproval(answer) : renderRefusal(answer, screen));
     }
 
-    public static String text(CatchUp progress) {
-        if (!progress.silent().isEmpty()) {
-            return Messages.all(progress.silent(), " does", " do") + " not answer";
+    public static String renderText(CatchUp progress) {
+        if (!progress.unreachable().isEmpty()) {
+            return Messages.quoteAllWithSuffix(progress.unreachable(), " does", " do") + " not answer";
         }
-        if (!progress.outside().isEmpty()) {
-            return Messages.all(progress.outside(), " is", " are") + " not current in the meta group";
+        if (!progress.notCurrentInMetaGroup().isEmpty()) {
+            return Messages.quoteAllWithSuffix(progress.notCurrentInMetaGroup(), " is", " are")
+                    + " not current in the meta group";
         }
         String replicas = progress.current() + " of " + progress.replicas() + " replicas are current";
-        return progress.complete() ? replicas : replicas + ", " + progress.missing() + " entries are missing";
+        return progress.isComplete() ? replicas : replicas + ", " + progress.missingEntries() + " entries are missing";
     }
 
-    public static String json(StopAnswer answer) {
+    public static String renderJson(StopAnswer answer) {
         return JsonResult.document(new AnswerDocument(
                 answer.cluster(),
-                answer.yes(),
+                answer.isSafe(),
                 answer.servers(),
-                answer.looks(),
+                answer.snapshotCount(),
                 answer.obstacles(),
-                answer.atOnce(),
-                answer.margin(),
-                answer.tight()));
+                answer.stoppable(),
+                answer.metaFaultTolerance(),
+                answer.streamsWithoutTolerance()));
     }
 
-    public static String json(CatchUp progress) {
-        return JsonResult.document(new CatchUpDocument(progress.complete(), progress));
+    public static String renderJson(CatchUp progress) {
+        return JsonResult.document(new CatchUpDocument(progress.isComplete(), progress));
     }
 
     private static String renderApproval(StopAnswer answer) {
         String atOnce = answer.servers().size() > 1 ? ", all at once" : "";
         // A number, not its text, so that it selects the singular or the plural.
-        Object faultTolerance = answer.margin() == 0 ? "no" : answer.margin();
-        String streamsAtRisk = answer.tight() == 0
+        Object faultTolerance = answer.metaFaultTolerance() == 0 ? "no" : answer.metaFaultTolerance();
+        String streamsAtRisk = answer.streamsWithoutTolerance() == 0
                 ? ""
-                : Messages.text(", and %s [stream stops|streams stop] if another replica is lost", answer.tight());
-        return Messages.text(
+                : Messages.format(
+                        ", and %s [stream stops|streams stop] if another replica is lost",
+                        answer.streamsWithoutTolerance());
+        return Messages.format(
                         "yes: %s can be stopped now%s (%s). After that, the meta group can lose %s more [member|members]%s.",
                         answer.servers(), atOnce, describeObservations(answer), faultTolerance, streamsAtRisk)
                 + "\n";
@@ -79,18 +82,19 @@ public final class StopView {
     private static String renderRefusal(StopAnswer answer, Screen screen) {
         String atOnce = answer.servers().size() > 1 ? ", not all at once" : "";
         var text = new TextLines()
-                .line("no: %s cannot be stopped now%s (%s).", answer.servers(), atOnce, describeObservations(answer));
+                .addLine(
+                        "no: %s cannot be stopped now%s (%s).", answer.servers(), atOnce, describeObservations(answer));
         answer.obstacles().stream()
                 .limit(MAX_OBSTACLES)
-                .forEach(obstacle -> text.add(screen.paragraph("  - ", "    ", obstacle.text())));
+                .forEach(obstacle -> text.add(screen.wrapParagraph("  - ", "    ", obstacle.text())));
         text.addOmittedCount("  ", answer.obstacles().size() - MAX_OBSTACLES);
-        if (!answer.atOnce().isEmpty()) {
-            text.line("You can stop %s [now|at the same time].", answer.atOnce());
+        if (!answer.stoppable().isEmpty()) {
+            text.addLine("You can stop %s [now|at the same time].", answer.stoppable());
         }
         return text.toString();
     }
 
     private static String describeObservations(StopAnswer answer) {
-        return answer.looks() == 1 ? "checked once" : "checked " + answer.looks() + " times";
+        return answer.snapshotCount() == 1 ? "checked once" : "checked " + answer.snapshotCount() + " times";
     }
 }

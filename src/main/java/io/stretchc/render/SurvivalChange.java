@@ -1,9 +1,9 @@
 package io.stretchc.render;
 
 import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.change.survival.Group;
+import io.stretchc.change.survival.RaftGroup;
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -66,10 +66,10 @@ record SurvivalChange(Failure failure, String before, String after) {
                             "meta group " + SurvivalDescriptions.describeMetaGroup(row.effect(), table),
                             "streams: "
                                     + SurvivalDescriptions.describeImpact(
-                                            row.effect(), Group.Kind.STREAM, table.streams()),
+                                            row.effect(), RaftGroup.Kind.STREAM, table.streams()),
                             "recovery: " + describeRecovery(row.recovery())));
         }
-        for (var cluster : table.shares()) {
+        for (var cluster : table.metaGroupSharedWith()) {
             effects.put(
                     new Failure("cluster " + cluster, Scope.SINGLE),
                     List.of("stops the meta group if half of all members are there"));
@@ -77,7 +77,7 @@ record SurvivalChange(Failure failure, String before, String after) {
         for (var failures : table.failures()) {
             Scope scope = failures.count() == 1 ? Scope.SINGLE : Scope.SEVERAL_SERVERS;
             effects.put(
-                    new Failure("any " + Messages.count(failures.count(), "server"), scope),
+                    new Failure("any " + Messages.formatCount(failures.count(), "server"), scope),
                     List.of(SurvivalDescriptions.describeFailures(failures)));
         }
         return effects;

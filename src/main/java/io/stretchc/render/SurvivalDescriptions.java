@@ -1,12 +1,12 @@
 package io.stretchc.render;
 
-import io.stretchc.change.survival.Failures;
-import io.stretchc.change.survival.Group;
-import io.stretchc.change.survival.GroupFate;
+import io.stretchc.change.survival.GroupOutcome;
 import io.stretchc.change.survival.LossCase;
-import io.stretchc.change.survival.Survival;
+import io.stretchc.change.survival.RaftGroup;
+import io.stretchc.change.survival.ServerFailures;
+import io.stretchc.change.survival.SurvivalAnalysis;
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,10 +22,10 @@ final class SurvivalDescriptions {
 
     /** Describes what the table was computed from: the size of the cluster, and whether it was observed or declared. */
     static String describeInput(SurvivalTable table) {
-        String size = Messages.count(table.servers(), "server") + " in " + Messages.count(table.sites(), "site") + ", "
-                + Messages.count(table.streams(), "stream");
+        String size = Messages.formatCount(table.servers(), "server") + " in "
+                + Messages.formatCount(table.sites(), "site") + ", " + Messages.formatCount(table.streams(), "stream");
         String origin = table.observed()
-                ? " and " + Messages.count(table.consumers(), "durable consumer") + " as observed"
+                ? " and " + Messages.formatCount(table.consumers(), "durable consumer") + " as observed"
                 : " as declared";
         String version = table.version() == null ? "" : ", nats-server " + table.version();
         return size + origin + version;
@@ -33,14 +33,14 @@ final class SurvivalDescriptions {
 
     /** Returns the caveat for a meta group that spans gateways, or empty if the table covers all meta peers. */
     static Optional<String> findGatewayCaveat(SurvivalTable table) {
-        if (table.shares().isEmpty()) {
+        if (table.metaGroupSharedWith().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
         Its streams survive what this table says. Its meta group does not belong to it alone: gateways make
         one group of it and %s, and the table counts the members of `%s` only. While more than half of all
         members of all clusters answer, streams can be created, changed and moved. `stretchc simulate --live`
-        counts all of them.""", table.shares(), table.cluster()));
+        counts all of them.""", table.metaGroupSharedWith(), table.cluster()));
     }
 
     /** Returns the header for {@link #lossRows}. */
@@ -76,9 +76,9 @@ final class SurvivalDescriptions {
     private static List<String> effectCells(SurvivalTable.Row row, SurvivalTable table) {
         var cells = new ArrayList<String>();
         cells.add(describeMetaGroup(row.effect(), table));
-        cells.add(describeImpact(row.effect(), Group.Kind.STREAM, table.streams()));
+        cells.add(describeImpact(row.effect(), RaftGroup.Kind.STREAM, table.streams()));
         if (table.consumers() > 0) {
-            cells.add(describeImpact(row.effect(), Group.Kind.CONSUMER, table.consumers()));
+            cells.add(describeImpact(row.effect(), RaftGroup.Kind.CONSUMER, table.consumers()));
         }
         cells.add(row.recovery() == null ? "none needed" : row.recovery().text());
         return cells;
@@ -89,7 +89,7 @@ final class SurvivalDescriptions {
      * them.
      */
     static List<List<String>> groupRows(SurvivalTable table) {
-        return table.breaking().stream()
+        return table.breakingPoints().stream()
                 .filter(breaking -> breaking.group().size() > 0)
                 .map(breaking ->
                         List.of(listGroups(breaking), describePeers(breaking.group()), listStoppingLosses(breaking)))
@@ -99,12 +99,12 @@ final class SurvivalDescriptions {
     static String describeLoss(LossCase loss) {
         var parts = new ArrayList<String>();
         loss.sites().forEach(site -> parts.add("site " + site));
-        loss.single().forEach(server -> parts.add(server.text()));
+        loss.singleServers().forEach(server -> parts.add(server.text()));
         return String.join(" + ", parts);
     }
 
-    static String describeMetaGroup(Survival.Effect effect, SurvivalTable table) {
-        Group metaGroup = table.breaking().get(0).group();
+    static String describeMetaGroup(SurvivalAnalysis.Effect effect, SurvivalTable table) {
+        RaftGroup metaGroup = table.breakingPoints().get(0).group();
         if (metaGroup.size() == 0) {
             return "none";
         }
@@ -112,11 +112,11 @@ final class SurvivalDescriptions {
     }
 
     /** Describes how many streams or consumers have each outcome, of the {@code total} that the cluster has. */
-    static String describeImpact(Survival.Effect effect, Group.Kind kind, int total) {
+    static String describeImpact(SurvivalAnalysis.Effect effect, RaftGroup.Kind kind, int total) {
         if (total == 0) {
             return "none";
         }
-        if (effect.count(kind, GroupFate.SURVIVES) == total) {
+        if (effect.count(kind, GroupOutcome.SURVIVES) == total) {
             return total == 1 ? "survives" : "all " + total + " survive";
         }
         return effect.harm().getOrDefault(kind, Collections.emptyMap()).entrySet().stream()
@@ -124,12 +124,12 @@ final class SurvivalDescriptions {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String describeCount(GroupFate outcome, int count) {
-        return count + " " + (outcome == GroupFate.SURVIVES && count > 1 ? "survive" : outcome.title());
+    private static String describeCount(GroupOutcome outcome, int count) {
+        return count + " " + (outcome == GroupOutcome.SURVIVES && count > 1 ? "survive" : outcome.title());
     }
 
     /** Describes the effects of losing any set of servers of one size. */
-    static String describeFailures(Failures failures) {
+    static String describeFailures(ServerFailures failures) {
         LossCase worst = failures.worst();
         if (worst == null) {
             return "stops nothing";
@@ -146,39 +146,39 @@ final class SurvivalDescriptions {
         return meta + ", " + stopped + ", " + lost + "; worst: " + describeLoss(worst);
     }
 
-    private static String describeShare(long cases, Failures failures) {
+    private static String describeShare(long cases, ServerFailures failures) {
         return cases == failures.sets()
                 ? "every case"
-                : Messages.number(cases) + " of " + Messages.number(failures.sets()) + " cases";
+                : Messages.formatNumber(cases) + " of " + Messages.formatNumber(failures.sets()) + " cases";
     }
 
     /** Describes the outcome of a loss for one group, and how many of its replicas remain. */
-    static String describeOutcome(Group group, LossCase loss) {
-        int worst = group.left(loss.servers());
-        int best = group.leftAtBest(loss.servers());
+    static String describeOutcome(RaftGroup group, LossCase loss) {
+        int worst = group.survivorsAtWorst(loss.servers());
+        int best = group.survivorsAtBest(loss.servers());
         String remaining = worst == best
                 ? worst + " of " + group.size() + " left"
                 : worst + " to " + best + " of " + group.size() + " left, depending on its placement";
-        return group.fate(loss.servers()).title() + ", " + remaining;
+        return group.outcome(loss.servers()).title() + ", " + remaining;
     }
 
-    static String nameOf(Group group) {
+    static String nameOf(RaftGroup group) {
         return switch (group.kind()) {
             case META -> "meta group";
             case STREAM, CONSUMER -> group.name() + " of " + group.account();
         };
     }
 
-    private static String listGroups(Survival.Breaking breaking) {
-        return Messages.some(
+    private static String listGroups(SurvivalAnalysis.BreakingPoint breaking) {
+        return Messages.joinAbbreviated(
                 breaking.groups().stream().map(SurvivalDescriptions::nameOf).toList(), 4, 3);
     }
 
-    private static String describePeers(Group group) {
-        return group.size() + (group.placed() ? ": " : " among ") + listNames(group.servers());
+    private static String describePeers(RaftGroup group) {
+        return group.size() + (group.isPlacementKnown() ? ": " : " among ") + listNames(group.servers());
     }
 
-    private static String listStoppingLosses(Survival.Breaking breaking) {
+    private static String listStoppingLosses(SurvivalAnalysis.BreakingPoint breaking) {
         var losses = new ArrayList<>(breaking.losses().stream()
                 .map(SurvivalDescriptions::describeLoss)
                 .toList());
@@ -187,6 +187,6 @@ final class SurvivalDescriptions {
     }
 
     private static String listNames(Collection<?> names) {
-        return Messages.some(names, MAX_NAMES, MAX_NAMES - 1);
+        return Messages.joinAbbreviated(names, MAX_NAMES, MAX_NAMES - 1);
     }
 }

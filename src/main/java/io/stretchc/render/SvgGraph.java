@@ -2,8 +2,8 @@ package io.stretchc.render;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Site;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -120,7 +120,7 @@ public final class SvgGraph {
         int frameOffset = body.length();
         drawText("name", x + 10, top + LINE_HEIGHT + 2, GraphLabels.siteLabel(site), MAX_LABEL_LENGTH);
         int y = top + LINE_HEIGHT + 12;
-        for (ServerModel server : topology.backbone().in(site.name())) {
+        for (ServerModel server : topology.backbone().serversIn(site.name())) {
             String placements = topology.source().placements().stream()
                     .filter(placement -> GraphLabels.canHost(server, placement))
                     .map(placement -> placement.name().text())
@@ -174,8 +174,9 @@ public final class SvgGraph {
 
     /** Draws a text. One that is too long is truncated, and gets a tooltip with the full text. */
     private void drawText(String cssClass, int x, int y, String content, int maxLength) {
-        String visible = Messages.shortened(content, maxLength);
-        String tooltip = visible.equals(Messages.shown(content)) ? "" : "<title>" + escape(content) + "</title>";
+        String visible = Messages.truncate(content, maxLength);
+        String tooltip =
+                visible.equals(Messages.escapeControls(content)) ? "" : "<title>" + escape(content) + "</title>";
         body.append("<text%s x=\"%d\" y=\"%d\">%s%s</text>\n"
                 .formatted(classAttribute(cssClass), x, y, escape(visible), tooltip));
     }
@@ -194,6 +195,9 @@ public final class SvgGraph {
     }
 
     private static String escape(String text) {
-        return Messages.shown(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        return Messages.escapeControls(text)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;");
     }
 }

@@ -2,10 +2,10 @@ package io.stretchc.render;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
                     other -> other.span().line() + ":" + other.span().column(), Integer.MAX_VALUE);
             notes.add("    the same at " + others + "\n");
         }
-        return screen.lines(headline) + excerpt + screen.lines(notes.toString());
+        return screen.wrapLines(headline) + excerpt + screen.wrapLines(notes.toString());
     }
 
     /**
@@ -63,10 +63,10 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
             return Optional.empty();
         }
         String line = lines.get(index);
-        boolean mayContainSecret = Secrets.looksSecret(line) || diagnostic.code() == Code.AC105;
+        boolean mayContainSecret = Secrets.looksLikeSecret(line) || diagnostic.code() == Code.AC105;
         boolean isPrintable = !line.isBlank()
                 && line.length() <= MAX_EXCERPT_LENGTH
-                && line.codePoints().noneMatch(Messages::acts);
+                && line.codePoints().noneMatch(Messages::isControlCharacter);
         return isPrintable && !mayContainSecret ? Optional.of(line) : Optional.empty();
     }
 

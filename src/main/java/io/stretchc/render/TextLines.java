@@ -2,18 +2,18 @@ package io.stretchc.render;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a text line by line. */
 public final class TextLines {
     private final StringBuilder text = new StringBuilder();
 
-    /** Adds a line that is formatted by {@link Messages#text}, but keeps its leading spaces. */
+    /** Adds a line that is formatted by {@link Messages#format}, but keeps its leading spaces. */
     @FormatMethod
-    public TextLines line(@FormatString String format, @Nullable Object... values) {
+    public TextLines addLine(@FormatString String format, @Nullable Object... values) {
         int indent = format.length() - format.stripLeading().length();
-        return add(format.substring(0, indent) + Messages.text(format, values) + "\n");
+        return add(format.substring(0, indent) + Messages.format(format, values) + "\n");
     }
 
     /** Adds text as it is, without a line break. */

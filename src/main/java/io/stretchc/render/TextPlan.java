@@ -1,6 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
@@ -52,27 +52,27 @@ public record TextPlan(Screen screen, TextLines text) {
             addWarnings(plan);
             addSteps(view, detail);
             if (!view.file().isEmpty()) {
-                text.add("\nTo apply it\n  " + Messages.shown(view.applyCommand()) + "\n");
+                text.add("\nTo apply it\n  " + Messages.escapeControls(view.applyCommand()) + "\n");
             }
         }
-        return screen.lines(text.toString());
+        return screen.wrapLines(text.toString());
     }
 
     private void addHeader(PlanView view) {
         Plan plan = view.plan();
-        text.add(Messages.shown(plan.scenario().title()) + "\n\n");
-        Columns table = screen.table()
-                .add("plan", screen.isTerminal() ? Plan.shortId(view.id()) : view.id())
-                .add("cluster", Messages.shown(plan.cluster()) + ", nats-server " + plan.version());
+        text.add(Messages.escapeControls(plan.scenario().title()) + "\n\n");
+        TextTable table = screen.newTable()
+                .addRow("plan", screen.isTerminal() ? Plan.shortId(view.id()) : view.id())
+                .addRow("cluster", Messages.escapeControls(plan.cluster()) + ", nats-server " + plan.version());
         String technique = PlanDescriptions.describeTechnique(plan);
         if (!technique.isEmpty()) {
-            table.add("technique", technique);
+            table.addRow("technique", technique);
         }
         StepId pointOfNoReturn = plan.pointOfNoReturn();
-        table.add(
+        table.addRow(
                 "point of no return",
                 pointOfNoReturn == null ? "none, every step can be undone" : pointOfNoReturn.text());
-        text.add(table.text("  "));
+        text.add(table.render("  "));
         addParagraph("  ", "  ", plan.strategy().reason());
     }
 
@@ -84,7 +84,8 @@ public record TextPlan(Screen screen, TextLines text) {
         }
         for (LossRow.SimilarRows rows : losses) {
             LossRow first = rows.first();
-            text.add("  " + Messages.shown(first.name() + " of " + first.account() + ": " + first.outcome()) + "\n");
+            text.add("  " + Messages.escapeControls(first.name() + " of " + first.account() + ": " + first.outcome())
+                    + "\n");
             addParagraph("    ", "    ", first.explanation());
             if (!rows.others().isEmpty()) {
                 addParagraph("    ", "    ", "The same for " + rows.joinOtherLabels());
@@ -141,7 +142,7 @@ public record TextPlan(Screen screen, TextLines text) {
     private void addTitle(StepGroup group, PlanView view) {
         List<Step> steps = group.steps();
         String progress = RunProgress.describe(steps, view);
-        String title = Messages.shown(group.title());
+        String title = Messages.escapeControls(group.title());
         if (RunProgress.combinedState(steps, view) == StepState.SKIPPED) {
             // Scripts read `done` in the brackets as "nothing is left to do", so the skip goes before the title.
             title = progress.toUpperCase(Locale.ROOT) + ": " + title;
@@ -151,7 +152,7 @@ public record TextPlan(Screen screen, TextLines text) {
         StepId lastId = steps.get(steps.size() - 1).id();
         String ids = firstId.equals(lastId) ? firstId.text() : firstId + " to " + lastId;
         text.add("%3s. ".formatted(group.numberRange()));
-        text.line(
+        text.addLine(
                 "%s  [%s, %s%s]",
                 title,
                 ids,
@@ -161,16 +162,18 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void addDetails(Step step) {
         addParagraph(DETAIL_INDENT, DETAIL_INDENT, step.reason());
-        step.before().forEach(condition -> addDetail("before", condition.sentence()));
+        step.before().forEach(condition -> addDetail("before", condition.describe()));
         addManualInstructions(step);
         String timeout = ", within " + PlanDescriptions.describeTimeout(step);
-        step.after().forEach(condition -> addDetail("after", condition.sentence() + timeout));
+        step.after().forEach(condition -> addDetail("after", condition.describe() + timeout));
         addDetail("undo", PlanDescriptions.describeUndo(step));
     }
 
     private void addManualInstructions(Step step) {
-        step.byHand().commands().forEach(command -> text.add(DETAIL_INDENT + "$ " + Messages.shown(command) + "\n"));
-        addDetail("by hand", step.byHand().expect());
+        step.byHand()
+                .commands()
+                .forEach(command -> text.add(DETAIL_INDENT + "$ " + Messages.escapeControls(command) + "\n"));
+        addDetail("by hand", step.byHand().instructions());
     }
 
     private void addDetail(String label, String content) {
@@ -178,6 +181,6 @@ public record TextPlan(Screen screen, TextLines text) {
     }
 
     private void addParagraph(String firstPrefix, String otherPrefix, String content) {
-        text.add(screen.paragraph(firstPrefix, otherPrefix, Messages.shown(content)));
+        text.add(screen.wrapParagraph(firstPrefix, otherPrefix, Messages.escapeControls(content)));
     }
 }

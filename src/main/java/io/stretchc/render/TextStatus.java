@@ -9,8 +9,8 @@ import io.stretchc.cluster.status.ServerStatus;
 import io.stretchc.cluster.status.SiteStatus;
 import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -35,10 +35,10 @@ public record TextStatus(Screen screen) {
         text.add(renderSites(status.sites()) + "\n");
         text.add(renderServers(status.servers()) + "\n");
         text.add(summarizeStreams(status) + "\n");
-        text.add(renderStreamProblems(status.troubles()));
+        text.add(renderStreamProblems(status.streamProblems()));
         text.add(renderWarnings(status.warnings()));
-        text.add(renderNextSteps(status.next()));
-        return screen.lines(text.toString());
+        text.add(renderNextSteps(status.nextSteps()));
+        return screen.wrapLines(text.toString());
     }
 
     /** Renders the headline, with the name of the state in its colour. */
@@ -51,20 +51,20 @@ public record TextStatus(Screen screen) {
         };
         String highlighted = Matcher.quoteReplacement(screen.highlight(colour, state.title()));
         String headline = status.headline().replaceFirst(Pattern.quote(state.title()), highlighted);
-        return screen.paragraph("", "  ", Messages.plain(status.cluster()) + "  " + headline + ".");
+        return screen.wrapParagraph("", "  ", Messages.sanitize(status.cluster()) + "  " + headline + ".");
     }
 
     private String renderSplitBrain(SplitBrain splitBrain) {
-        Columns table = screen.table().add("SIDE", "META LEADER", "SERVERS");
+        TextTable table = screen.newTable().addRow("SIDE", "META LEADER", "SERVERS");
         boolean isAnySideLost = splitBrain.sides().stream().anyMatch(SplitBrain.Side::lost);
         String otherSideLabel = isAnySideLost ? "surviving" : "undecided";
         for (SplitBrain.Side side : splitBrain.sides()) {
             String servers = side.servers().stream()
-                    .map(s -> Messages.plain(s.name().text()) + (s.standIn() ? " (stand-in)" : ""))
+                    .map(s -> Messages.sanitize(s.name().text()) + (s.standIn() ? " (stand-in)" : ""))
                     .collect(Collectors.joining(", "));
-            table.add(side.lost() ? "declared lost" : otherSideLabel, nameOrDash(side.metaLeader()), servers);
+            table.addRow(side.lost() ? "declared lost" : otherSideLabel, nameOrDash(side.metaLeader()), servers);
         }
-        return table.text("");
+        return table.render("");
     }
 
     private static String describeMetaGroup(MetaStatus meta) {
@@ -73,25 +73,25 @@ public record TextStatus(Screen screen) {
         }
         String leader = meta.leader() == null
                 ? "no leader"
-                : "leader " + Messages.plain(meta.leader().text());
-        String rescue = meta.rescue() ? " (rescue; a majority is " + meta.natural() + ")" : "";
-        String faultTolerance = meta.quorate()
-                ? meta.margin() + " more may fail"
-                : Math.max(1, meta.needed() - meta.live()) + " too few";
-        return Messages.text(
+                : "leader " + Messages.sanitize(meta.leader().text());
+        String rescue = meta.rescue() ? " (rescue; a majority is " + meta.majority() + ")" : "";
+        String faultTolerance = meta.hasQuorum()
+                ? meta.faultTolerance() + " more may fail"
+                : Math.max(1, meta.quorum() - meta.liveMembers()) + " too few";
+        return Messages.format(
                 "META GROUP  %s, %s of %s members answer, %s needed%s, %s",
-                leader, meta.live(), meta.size(), meta.needed(), rescue, faultTolerance);
+                leader, meta.liveMembers(), meta.size(), meta.quorum(), rescue, faultTolerance);
     }
 
     private String renderSites(List<SiteStatus> sites) {
-        Columns table = screen.table().add("SITE", "ANSWER", "");
+        TextTable table = screen.newTable().addRow("SITE", "ANSWER", "");
         for (SiteStatus site : sites) {
-            table.add(
-                    Messages.plain(site.name().text()),
-                    site.answering() + " of " + site.expected(),
+            table.addRow(
+                    Messages.sanitize(site.name().text()),
+                    site.reachable() + " of " + site.expected(),
                     String.join(", ", listSiteNotes(site)));
         }
-        return table.text("");
+        return table.render("");
     }
 
     private static List<String> listSiteNotes(SiteStatus site) {
@@ -99,24 +99,24 @@ public record TextStatus(Screen screen) {
         if (site.preferred()) {
             notes.add("preferred for the meta leader");
         }
-        if (site.reserves() > 0) {
-            notes.add(site.reserves() + (site.reserves() == 1 ? " reserve is up" : " reserves are up"));
+        if (site.standbys() > 0) {
+            notes.add(site.standbys() + (site.standbys() == 1 ? " reserve is up" : " reserves are up"));
         }
-        if (site.silent()) {
-            notes.add(site.apart() ? "alive but cut off from here" : "no server answers");
+        if (site.isUnreachable()) {
+            notes.add(site.isPartitioned() ? "alive but cut off from here" : "no server answers");
         }
         return notes;
     }
 
     private String renderServers(List<ServerStatus> servers) {
-        Columns table = screen.table().add("SERVER", "SITE", "VERSION", "JETSTREAM", "COPIES", "LEADS", "");
+        TextTable table = screen.newTable().addRow("SERVER", "SITE", "VERSION", "JETSTREAM", "COPIES", "LEADS", "");
         for (ServerStatus server : servers) {
             String version = server.version() == null ? "-" : server.version().toString();
             String jetStream = server.jetstream() == null ? "-" : JsonResult.word(server.jetstream());
-            String replicas = server.answers() ? Integer.toString(server.copies()) : "-";
-            String leaders = server.answers() ? Integer.toString(server.leads()) : "-";
-            table.add(
-                    Messages.plain(server.name().text()),
+            String replicas = server.isReachable() ? Integer.toString(server.replicaCount()) : "-";
+            String leaders = server.isReachable() ? Integer.toString(server.leaderCount()) : "-";
+            table.addRow(
+                    Messages.sanitize(server.name().text()),
                     nameOrDash(server.site()),
                     version,
                     jetStream,
@@ -124,15 +124,15 @@ public record TextStatus(Screen screen) {
                     leaders,
                     String.join(", ", listServerNotes(server)));
         }
-        return table.text("");
+        return table.render("");
     }
 
     private static List<String> listServerNotes(ServerStatus server) {
         var notes = new ArrayList<String>();
-        if (server.unheard()) {
+        if (server.isPartiallyObserved()) {
             notes.add("runs, but has not told everything");
-        } else if (!server.answers()) {
-            notes.add(server.cutOff() ? "alive but cut off from here" : "does not answer");
+        } else if (!server.isReachable()) {
+            notes.add(server.isPartitioned() ? "alive but cut off from here" : "does not answer");
         }
         if (server.metaLeader()) {
             notes.add("meta leader");
@@ -142,26 +142,26 @@ public record TextStatus(Screen screen) {
         } else if (server.role() != Role.SERVER) {
             notes.add(server.role().title());
         }
-        if (Boolean.FALSE.equals(server.metaMember()) && server.answers()) {
+        if (Boolean.FALSE.equals(server.metaMember()) && server.isReachable()) {
             notes.add("not a member of the meta group");
         }
-        if (server.evacuated()) {
+        if (server.isDrained()) {
             notes.add("evacuated");
         }
-        if (server.tagsDiffer()) {
+        if (server.hasTagDrift()) {
             notes.add("tags differ");
         }
         return notes;
     }
 
     private static String summarizeStreams(ClusterStatus status) {
-        List<Problem> problems = status.troubles();
-        long mentioned = Problem.streams(problems, problem -> true);
+        List<Problem> problems = status.streamProblems();
+        long mentioned = Problem.countStreams(problems, problem -> true);
         long partiallyObserved =
-                Problem.streams(problems, problem -> problem.reason().unclear());
-        long unhealthy = Problem.streams(
+                Problem.countStreams(problems, problem -> problem.kind().isInconclusive());
+        long unhealthy = Problem.countStreams(
                 problems,
-                problem -> !problem.reason().harmless() && !problem.reason().unclear());
+                problem -> !problem.kind().isHarmless() && !problem.kind().isInconclusive());
         long withNotes = mentioned - unhealthy - partiallyObserved;
 
         var summary = new StringBuilder("STREAMS  " + status.streams() + " seen, ");
@@ -183,15 +183,16 @@ public record TextStatus(Screen screen) {
 
     /** Omits partially observed streams, because the headline and the warnings name the servers that are the cause. */
     private String renderStreamProblems(List<Problem> problems) {
-        List<Problem> certain =
-                problems.stream().filter(problem -> !problem.reason().unclear()).toList();
-        List<FindingGroup<Problem>> groups = FindingGroup.group(certain, Problem::text, Problem::reason);
+        List<Problem> certain = problems.stream()
+                .filter(problem -> !problem.kind().isInconclusive())
+                .toList();
+        List<FindingGroup<Problem>> groups = FindingGroup.group(certain, Problem::text, Problem::kind);
         var text = new TextLines();
         for (FindingGroup<Problem> group :
                 groups.stream().limit(MAX_PROBLEM_GROUPS).toList()) {
             Problem first = group.first();
-            text.add(screen.paragraph(
-                    "  ", "      ", streamPath(first) + "  " + first.reason().title() + ": " + first.text()));
+            text.add(screen.wrapParagraph(
+                    "  ", "      ", streamPath(first) + "  " + first.kind().title() + ": " + first.text()));
             text.add(group.renderOthers(screen, "      ", TextStatus::streamPath, MAX_STREAMS_PER_GROUP));
         }
         text.addOmittedCount("  ", groups.size() - MAX_PROBLEM_GROUPS);
@@ -203,7 +204,9 @@ public record TextStatus(Screen screen) {
             return "";
         }
         var text = new TextLines().add("\nWARNINGS\n");
-        warnings.stream().limit(MAX_WARNINGS).forEach(warning -> text.add(screen.paragraph("  ", "      ", warning)));
+        warnings.stream()
+                .limit(MAX_WARNINGS)
+                .forEach(warning -> text.add(screen.wrapParagraph("  ", "      ", warning)));
         text.addOmittedCount("  ", warnings.size() - MAX_WARNINGS);
         return text.toString();
     }
@@ -214,7 +217,7 @@ public record TextStatus(Screen screen) {
         }
         var text = new TextLines().add("\nNEXT\n");
         for (NextStep step : steps) {
-            text.add(screen.paragraph("  ", "  ", step.text()));
+            text.add(screen.wrapParagraph("  ", "  ", step.text()));
             if (step.command() != null) {
                 text.add("      " + step.command() + "\n");
             }
@@ -223,10 +226,10 @@ public record TextStatus(Screen screen) {
     }
 
     private static String streamPath(Problem problem) {
-        return Messages.plain(problem.account()) + "/" + Messages.plain(problem.stream());
+        return Messages.sanitize(problem.account()) + "/" + Messages.sanitize(problem.stream());
     }
 
     private static String nameOrDash(@Nullable Object name) {
-        return name == null ? "-" : Messages.plain(name.toString());
+        return name == null ? "-" : Messages.sanitize(name.toString());
     }
 }

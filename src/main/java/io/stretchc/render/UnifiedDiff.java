@@ -14,7 +14,7 @@ public final class UnifiedDiff {
     /**
      * Returns the diff, or an empty string if the texts are equal. An empty name stands for a file that does not exist.
      */
-    public static String of(String nameBefore, String nameAfter, String before, String after) {
+    public static String render(String nameBefore, String nameAfter, String before, String after) {
         List<String> linesBefore = splitLines(before);
         List<String> linesAfter = splitLines(after);
         List<String> diff = UnifiedDiffUtils.generateUnifiedDiff(

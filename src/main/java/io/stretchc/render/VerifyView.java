@@ -5,8 +5,8 @@ import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,7 +70,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         return findings.stream().filter(f -> f.verdict() == verdict).toList();
     }
 
-    public String json() {
+    public String renderJson() {
         return JsonResult.document(new Document(
                 cluster,
                 countInvariants(Verdict.BROKEN),
@@ -83,13 +83,13 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
     private static FindingJson toJson(Finding finding) {
         Invariant invariant = finding.invariant();
         Optional<String> remedy =
-                finding.verdict() == Verdict.BROKEN ? Optional.of(invariant.wayOut()) : Optional.empty();
+                finding.verdict() == Verdict.BROKEN ? Optional.of(invariant.remedy()) : Optional.empty();
         return new FindingJson(
                 invariant.name(), invariant.title(), finding.verdict(), finding.subject(), finding.evidence(), remedy);
     }
 
     /** Renders the violated invariants with their evidence and remedy, then the unknown ones, then those that hold. */
-    public String text(Screen screen) {
+    public String renderText(Screen screen) {
         var text = new TextLines();
         for (Verdict verdict : List.of(Verdict.BROKEN, Verdict.UNKNOWN)) {
             Map<Invariant, List<Finding>> byInvariant = findingsWith(verdict).stream()
@@ -98,14 +98,14 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         }
         findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderHeading(finding, screen)));
         text.add("\n");
-        text.line(
+        text.addLine(
                 "%s: %s broken, %s unknown, %s hold%s",
-                Messages.plain(cluster),
+                Messages.sanitize(cluster),
                 countInvariants(Verdict.BROKEN),
                 countInvariants(Verdict.UNKNOWN),
                 countInvariants(Verdict.HOLDS),
                 accepted == 0 ? "" : "; " + accepted + " accepted");
-        return screen.lines(text.toString());
+        return screen.wrapLines(text.toString());
     }
 
     /** Renders findings that have the same invariant and the same verdict. */
@@ -114,7 +114,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         var text = new TextLines().add(renderHeading(first, screen));
         List<FindingGroup<Finding>> groups = FindingGroup.group(findings, Finding::evidence, Finding::invariant);
         for (FindingGroup<Finding> group : groups.stream().limit(MAX_LISTED).toList()) {
-            text.add(screen.paragraph(
+            text.add(screen.wrapParagraph(
                     "    ",
                     "      ",
                     group.first().subject() + ": " + group.first().evidence()));
@@ -122,7 +122,8 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         }
         text.addOmittedCount("    ", groups.size() - MAX_LISTED);
         if (first.verdict() == Verdict.BROKEN) {
-            text.add(screen.paragraph("    fix: ", "      ", first.invariant().wayOut()));
+            text.add(screen.wrapParagraph(
+                    "    fix: ", "      ", first.invariant().remedy()));
         }
         return text.add("\n").toString();
     }

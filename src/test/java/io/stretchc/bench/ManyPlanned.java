@@ -43,7 +43,7 @@ final class ManyPlanned {
 
     private static void write(World world, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
-            new SnapshotCodec().write(world.look(), out);
+            new SnapshotCodec().write(world.snapshot(), out);
         }
     }
 }

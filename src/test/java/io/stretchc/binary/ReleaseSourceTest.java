@@ -98,7 +98,7 @@ class ReleaseSourceTest {
         }
         Path made = from.resolve("made");
         assertThat(ProcessRunner.run(LONG_TIMEOUT, "tar", "-czf", made.toString(), "-C", from.toString(), entry)
-                        .ok())
+                        .isSuccess())
                 .isTrue();
         return made;
     }

@@ -41,7 +41,7 @@ class DiagnosticGoldenTest {
         var run = Invocation.of("validate", directory.resolve(TOPOLOGY).toString());
         String text = (run.out() + run.err()).replace(directory + "/", "");
 
-        new GoldenFile(directory.resolve(EXPECTED)).mustHold(text);
+        new GoldenFile(directory.resolve(EXPECTED)).assertMatches(text);
         assertThat(text).containsPattern("(?m)^\\S+: (error|warning|hint) " + code + ": ");
         assertThat(run.exit()).isEqualTo(text.matches("(?s).*\n0 errors, [^\n]*\n") ? 0 : 1);
     }

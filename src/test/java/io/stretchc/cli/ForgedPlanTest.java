@@ -65,7 +65,7 @@ class ForgedPlanTest {
     @ParameterizedTest
     @MethodSource("plans")
     void aPlanWithAnEmptiedListIsRenderedOrRejected(String plan) {
-        List<Forgery.Edit> edits = Forgery.emptied(plan);
+        List<Forgery.Edit> edits = Forgery.withEmptiedLists(plan);
 
         assertThat(edits).hasSizeGreaterThan(20);
         edits.forEach(ForgedPlanTest::assertRenderedOrRejected);
@@ -74,7 +74,7 @@ class ForgedPlanTest {
     @ParameterizedTest
     @MethodSource("plans")
     void aPlanWithAnEmptyOrHostileTextIsRenderedOrRejected(String plan) {
-        List<Forgery.Edit> edits = Forgery.retold(
+        List<Forgery.Edit> edits = Forgery.withReplacedTexts(
                 plan, List.of("", "\n", "-x", SHELL_INJECTION, "\u0000\u001b[2J\u202e", "\ud800", "é".repeat(5_000)));
 
         assertThat(edits).hasSizeGreaterThan(30);
@@ -86,7 +86,7 @@ class ForgedPlanTest {
     void aPlanWithAnExtremeNumberIsRenderedOrRejected(String plan) {
         String yaml = plan;
         for (long number : new long[] {0, -1, Integer.MAX_VALUE, 999_999_999_999_999_999L, -999_999_999_999_999_999L}) {
-            Forgery.renumbered(yaml, number).forEach(ForgedPlanTest::assertRenderedOrRejected);
+            Forgery.withReplacedNumbers(yaml, number).forEach(ForgedPlanTest::assertRenderedOrRejected);
         }
     }
 
@@ -109,7 +109,8 @@ class ForgedPlanTest {
         Path bin = Files.createDirectories(home.resolve("bin"));
         executable(bin.resolve("nats"), FAKE_NATS_CLI);
         executable(bin.resolve("sleep"), "#!/bin/sh\n");
-        String forged = Forgery.retold(plan, SHELL_INJECTION, e -> read(e.yaml()) instanceof PlanCodec.Reading.Good);
+        String forged =
+                Forgery.withReplacedTexts(plan, SHELL_INJECTION, e -> read(e.yaml()) instanceof PlanCodec.Reading.Good);
 
         String script = show(forged, "shell").out();
 

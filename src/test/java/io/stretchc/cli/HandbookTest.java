@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.golden.GoldenFile;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ class HandbookTest {
         }
         page.append("\n## The login\n\nCommands that talk to a cluster have these options:\n\n```text\n")
                 .append(login);
-        new GoldenFile(DOCS.resolve("reference/commands.md")).mustHold(page + "```\n");
+        new GoldenFile(DOCS.resolve("reference/commands.md")).assertMatches(page + "```\n");
     }
 
     @Test
@@ -91,7 +91,7 @@ class HandbookTest {
                 page.append("\nAlso the keys of [settings](#settings).\n");
             }
         });
-        new GoldenFile(DOCS.resolve("reference/topology.md")).mustHold(page.toString());
+        new GoldenFile(DOCS.resolve("reference/topology.md")).assertMatches(page.toString());
     }
 
     private static void appendKeyTable(JsonNode schema, JsonNode object, StringBuilder page) {
@@ -166,14 +166,14 @@ class HandbookTest {
         for (ServerFact fact : ServerFact.values()) {
             page.append("| ").append(fact.statement()).append(" | ");
             page.append(fact.ranges().stream().map(Object::toString).collect(Collectors.joining("; ")));
-            page.append(" | ").append(fact.seen()).append(" |\n");
+            page.append(" | ").append(fact.evidence()).append(" |\n");
         }
         page.append("\nNewest known releases: ")
-                .append(KnownReleases.newestOfEach().stream()
+                .append(KnownVersions.newestOfEachMinor().stream()
                         .map(Object::toString)
                         .collect(Collectors.joining(", ")))
                 .append(". stretchc treats a later release as the newest known one before it.\n");
-        new GoldenFile(DOCS.resolve("reference/releases.md")).mustHold(page.toString());
+        new GoldenFile(DOCS.resolve("reference/releases.md")).assertMatches(page.toString());
     }
 
     @Test

@@ -12,8 +12,8 @@ import io.stretchc.cli.ConfTokens.Kind;
 import io.stretchc.cli.ConfTokens.Token;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.schema.TopologySchema;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -128,7 +128,7 @@ final class HostileBase {
                 }
             } catch (AssertionError | RuntimeException | StackOverflowError | IOException e) {
                 throw new AssertionError(
-                        "with the value " + Messages.of(value) + ": " + Messages.sentence(e.toString()), e);
+                        "with the value " + Messages.quote(value) + ": " + Messages.sanitizeSentence(e.toString()), e);
             }
         }
 
@@ -179,7 +179,7 @@ final class HostileBase {
 
     private static void assertPlainText(String report) {
         assertThat(report.codePoints()
-                        .filter(c -> c != '\n' && Messages.acts(c))
+                        .filter(c -> c != '\n' && Messages.isControlCharacter(c))
                         .toArray())
                 .as("characters that act, in %s", report)
                 .isEmpty();
@@ -241,8 +241,8 @@ final class HostileBase {
     private static void assertSameText(Template template, String reference, String actual, String value) {
         boolean unchanged = !template.exact && actual.equals(reference);
         if (!unchanged && !actual.equals(reference.replace(template.harmlessValue, value))) {
-            throw new AssertionError("a text became " + Messages.of(actual) + ", where the innocent value made it "
-                    + Messages.of(reference));
+            throw new AssertionError("a text became " + Messages.quote(actual) + ", where the innocent value made it "
+                    + Messages.quote(reference));
         }
     }
 }

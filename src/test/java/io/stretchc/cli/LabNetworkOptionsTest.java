@@ -2,7 +2,7 @@ package io.stretchc.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.lab.process.Distance;
+import io.stretchc.lab.process.WanProfile;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +14,7 @@ class LabNetworkOptionsTest {
     @ParameterizedTest
     @CsvSource({"40, 0, 0", "40, 5, 1", "0, 0, 0.5", "0, 0, 0"})
     void aFormattedDistanceParsesToTheSameValue(int delay, int jitter, double loss) throws Exception {
-        Distance distance = Distance.of(Duration.ofMillis(delay), Duration.ofMillis(jitter), loss);
+        WanProfile distance = WanProfile.of(Duration.ofMillis(delay), Duration.ofMillis(jitter), loss);
 
         assertThat(parsed("--netns " + distance).distance()).isEqualTo(distance);
     }
@@ -22,7 +22,7 @@ class LabNetworkOptionsTest {
     @Test
     void delayWithoutJitterOrLossIsAccepted() throws Exception {
         assertThat(parsed("--netns --delay 40ms").distance())
-                .isEqualTo(new Distance(Duration.ofMillis(40), Duration.ZERO, 0));
+                .isEqualTo(new WanProfile(Duration.ofMillis(40), Duration.ZERO, 0));
     }
 
     private static LabNetworkOptions parsed(String line) {

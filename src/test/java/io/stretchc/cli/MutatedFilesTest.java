@@ -230,7 +230,7 @@ class MutatedFilesTest {
     private static byte[] snapshot() {
         var out = new ByteArrayOutputStream();
         try {
-            new SnapshotCodec().write(LostSite.of("2.10.27").look(), out);
+            new SnapshotCodec().write(LostSite.of("2.10.27").snapshot(), out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -249,12 +249,12 @@ class MutatedFilesTest {
 
     private static byte[] backup(Path file) throws Exception {
         Path root = home.resolve("b");
-        if (!Files.exists(root.resolve("APP/foo/" + StoredBackup.FILE))) {
+        if (!Files.exists(root.resolve("APP/foo/" + StoredBackup.BACKUP_JSON))) {
             try (var directory = BackupDirectory.open(root.toString())) {
                 var target = new StreamBackups.Target("APP", "foo", "STRETCH", new ServerVersion(2, 15, 1), List.of());
                 var settings = new StreamBackups.Settings(100, 1000, Duration.ofSeconds(1));
                 new StreamBackups(directory, new FakeAccounts(), InstantSource.fixed(Instant.EPOCH), settings)
-                        .take(target, more -> {});
+                        .backUp(target, more -> {});
             }
         }
         return Files.readAllBytes(file);

@@ -38,7 +38,7 @@ class OutputOrderTest {
         Path topology = Files.writeString(directory.resolve("t.yaml"), Topologies.STRETCH);
         Path snapshot = directory.resolve("s.json");
         try (OutputStream to = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(World.healthy().look(), to);
+            new SnapshotCodec().write(World.healthy().snapshot(), to);
         }
         var out = new StringWriter();
         var err = new StringWriter();

@@ -144,7 +144,7 @@ class PlanBaselineTest {
     private Invocation plan(World cluster, String... options) throws IOException {
         Path snapshot = work.resolve("snapshot.json");
         try (OutputStream file = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(cluster.look(), file);
+            new SnapshotCodec().write(cluster.snapshot(), file);
         }
         return Invocation.of(
                 Stream.concat(Stream.of("plan", after, "--snapshot", snapshot.toString()), Stream.of(options))

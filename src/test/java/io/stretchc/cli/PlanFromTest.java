@@ -29,7 +29,7 @@ class PlanFromTest {
                         "$1- { name: us_9, host: 10.1.1.9, ports: { client: 4229, cluster: 4249, monitor: 8229 } }\n$0"));
         Path snapshot = work.resolve("seen.json");
         try (OutputStream file = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(World.healthy().started("us_9").look(), file);
+            new SnapshotCodec().write(World.healthy().started("us_9").snapshot(), file);
         }
 
         Invocation without = plan(topology, snapshot);

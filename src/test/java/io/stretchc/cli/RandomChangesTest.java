@@ -17,7 +17,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.Node;
-import io.stretchc.recovery.simulate.Projection;
+import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.Worlds;
 import io.stretchc.recovery.steps.StreamId;
@@ -203,7 +203,7 @@ class RandomChangesTest {
                 java.util.Objects.requireNonNull(topology.backbone().version());
         var nodes = new TreeMap<ServerName, Node>();
         for (ServerModel s : topology.backbone().voters()) {
-            List<String> tags = s.tags().stream().map(Tag::fold).toList();
+            List<String> tags = s.tags().stream().map(Tag::normalize).toList();
             nodes.put(
                     s.name(),
                     new Node(s.name(), s.site(), version, tags, Role.SERVER, Node.State.UP, "N" + s, "start"));
@@ -211,14 +211,14 @@ class RandomChangesTest {
         var names = new ArrayList<>(nodes.keySet());
         var streams = new TreeMap<StreamId, StreamGroup>();
         for (StreamSpec spec : topology.source().streams()) {
-            List<String> tags = topology.source().tags(spec);
+            List<String> tags = topology.source().placementTags(spec);
             Collections.shuffle(names, random);
-            var copies = new TreeMap<ServerName, StreamGroup.Copy>();
+            var copies = new TreeMap<ServerName, StreamGroup.Replica>();
             names.stream()
                     .filter(n -> Tag.matches(
                             java.util.Objects.requireNonNull(nodes.get(n)).tags(), tags))
                     .limit(spec.replicas())
-                    .forEach(n -> copies.put(n, new StreamGroup.Copy(5)));
+                    .forEach(n -> copies.put(n, new StreamGroup.Replica(5)));
             var id = StreamId.of(spec);
             ServerName leader = pick(List.copyOf(copies.keySet()), random);
             streams.put(
@@ -230,12 +230,12 @@ class RandomChangesTest {
                             copies,
                             leader,
                             /* recreated= */ false,
-                            StreamGroup.Change.NONE));
+                            StreamGroup.PeerChange.NONE));
         }
         var peers = new TreeSet<>(nodes.keySet());
         boolean wasRescued = false;
         var meta = new Meta(peers, peers.size(), peers, new TreeMap<>(), wasRescued, pick(names, random));
-        ClusterSnapshot projected = Projection.of(
+        ClusterSnapshot projected = SnapshotProjection.of(
                 Worlds.world(
                         "unique:", nodes, List.of(), meta, streams, new TreeSet<>(), new TreeSet<>(), new TreeSet<>()),
                 topology.backbone().name());
@@ -260,7 +260,7 @@ class RandomChangesTest {
                 spec.config().subjects(),
                 "file",
                 "limits",
-                StreamRequest.of(spec, topology.source().tags(spec)));
+                StreamRequest.of(spec, topology.source().placementTags(spec)));
         return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.RandomTopology;
 import io.stretchc.Topologies;
-import io.stretchc.change.survival.AfterLoss;
+import io.stretchc.change.survival.SimulatedLoss;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -78,7 +78,7 @@ class RandomTopologiesTest {
                                 "name: [\\w-]+, server_version: [\\d.]+",
                                 "name: " + topology.backbone().name() + ", server_version: " + random.version()));
         List<ServerModel> firstSite =
-                topology.backbone().in(new SiteName(random.sites().get(0)));
+                topology.backbone().serversIn(new SiteName(random.sites().get(0)));
         writeSnapshot("healthy.json", topology, random.version(), Set.of());
         writeSnapshot("lost.json", topology, random.version(), Set.copyOf(ServerModel.names(firstSite)));
 
@@ -108,7 +108,7 @@ class RandomTopologiesTest {
         try (var out = Files.newOutputStream(home.resolve(name))) {
             new SnapshotCodec()
                     .write(
-                            AfterLoss.declared(
+                            SimulatedLoss.ofDeclaredCluster(
                                     topology, ServerVersion.parse(version).orElseThrow(), lost),
                             out);
         }

@@ -38,7 +38,7 @@ class ScreenTest {
         Files.writeString(home.resolve("new.yaml"), Topologies.STRETCH.replace("domain: hub", "domain: other"));
         try (OutputStream to = Files.newOutputStream(home.resolve("s.json"))) {
             new SnapshotCodec()
-                    .write(World.healthy().killed("us_1", "us_2", "us_3").look(), to);
+                    .write(World.healthy().killed("us_1", "us_2", "us_3").snapshot(), to);
         }
     }
 

@@ -145,7 +145,7 @@ final class Script {
         if (file.equals("-")) {
             assertThat(text).isEmpty();
         } else if (!text.equals(archivedFile(file))) {
-            if (GoldenFile.rewriting()) {
+            if (GoldenFile.isRewriting()) {
                 rewritten.put(file, text);
             } else {
                 assertThat(text).isEqualTo(archivedFile(file));
@@ -175,7 +175,7 @@ final class Script {
 
     private String archivedFile(String name) {
         String text = rewritten.getOrDefault(name, archive.files().get(name));
-        return text == null && GoldenFile.rewriting() ? "" : Objects.requireNonNull(text, name);
+        return text == null && GoldenFile.isRewriting() ? "" : Objects.requireNonNull(text, name);
     }
 
     private Path pathArgument(List<String> words) {

@@ -28,7 +28,7 @@ class TenFaultsTest {
 
         assertThat(run.exit()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("9 errors, 1 warning, 0 hints in 1 file\n");
-        new GoldenFile(DIRECTORY.resolve("expected." + format)).mustHold(run.out());
+        new GoldenFile(DIRECTORY.resolve("expected." + format)).assertMatches(run.out());
     }
 
     @Test

@@ -21,7 +21,7 @@ class TopologyElsewhereTest {
                             World.healthy()
                                     .killed("us_1", "us_2", "us_3")
                                     .leaderless()
-                                    .look(),
+                                    .snapshot(),
                             out);
         }
         String hint = "To apply it, add the topology: `--topology " + topology + "`.";

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.json.JsonText;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,20 +34,22 @@ class RecordMapperTest {
     public record CopyTask(
             @JsonProperty("to") ServerName target,
 
-            @JsonProperty("hash") @Key(prefix = "sha256:", pattern = "[0-9a-f]+")
+            @JsonProperty("hash") @Stored(prefix = "sha256:", pattern = "[0-9a-f]+")
             String digest,
 
             @JsonProperty("count") int replicas,
             @JsonProperty("limit_ms") Duration timeout,
             @JsonProperty("speed") @Nullable Speed speed,
             @JsonProperty("note") @Nullable String remark,
-            @JsonProperty("tags") @Key(optional = true) List<String> tags)
+            @JsonProperty("tags") @Stored(optional = true) List<String> tags)
             implements Task {}
 
     public record Observed(
-            @JsonProperty("config") @Key(json = true) String json,
+            @JsonProperty("config") @Stored(isRawJson = true)
+            String json,
+
             @JsonProperty("leader") @Nullable String leader,
-            @JsonProperty("lag") @Key(passing = true) long lag) {}
+            @JsonProperty("lag") @Stored(isVolatile = true) long lag) {}
 
     public record Unnamed(String text, int count) {}
 
@@ -100,7 +102,7 @@ class RecordMapperTest {
             tags     | [""]
             """)
     void invalidValueIsRefusedAndItsKeyNamed(String key, String json) {
-        ObjectNode tree = EXPLICIT.toTree(TASK).set(key, JsonText.tree(json));
+        ObjectNode tree = EXPLICIT.toTree(TASK).set(key, JsonText.parseOrMissing(json));
 
         assertThatThrownBy(() -> EXPLICIT.read(tree, Task.class))
                 .isInstanceOf(FormatException.class)

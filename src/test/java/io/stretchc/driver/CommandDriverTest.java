@@ -227,8 +227,8 @@ class CommandDriverTest {
         var us9 = new ServerName("us_9");
         String text = "server_name: \"us_9\"\nserver_tags: [\"ha:1\"]\n";
         former = Map.of(us9, text);
-        cluster = cluster.withReserves(
-                List.of(ServerModel.former(us9, Role.SERVER, new SiteName("us"), "10.1.1.9", "/data/us_9")));
+        cluster = cluster.withStandbys(
+                List.of(ServerModel.undeclared(us9, Role.SERVER, new SiteName("us"), "10.1.1.9", "/data/us_9")));
         CommandDriver driver = driver(commands(
                 NONE,
                 recordingCommand("stop", "{host}", "{server}"),
@@ -404,7 +404,7 @@ class CommandDriverTest {
                 RUN,
                 "/bin",
                 new ManualDriver(
-                        LostSite.recover("2.10.27"), step -> step.byHand().expect(), question -> false),
+                        LostSite.recover("2.10.27"), step -> step.byHand().instructions(), question -> false),
                 (action, server) -> storeConfirmedEmpty);
     }
 }

@@ -6,7 +6,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
@@ -25,7 +25,7 @@ class ManualDriverTest {
     private static final Plan PLAN = LostSite.recover("2.10.27");
 
     private final ManualDriver driver =
-            new ManualDriver(PLAN, step -> step.byHand().expect(), question -> false);
+            new ManualDriver(PLAN, step -> step.byHand().instructions(), question -> false);
 
     @Test
     void aManualStepShowsTheInstructionsOfThePlan() {
@@ -33,10 +33,10 @@ class ManualDriverTest {
         Step stop = step(PLAN, StopServer.class);
 
         assertThat(instructionsOf(driver.start((StartServer) start.action())))
-                .contains(start.byHand().expect());
+                .contains(start.byHand().instructions());
         assertThat(instructionsOf(driver.stop((StopServer) stop.action())))
-                .contains(stop.byHand().expect());
-        assertThat(start.byHand().expect()).isNotEqualTo(stop.byHand().expect());
+                .contains(stop.byHand().instructions());
+        assertThat(start.byHand().instructions()).isNotEqualTo(stop.byHand().instructions());
     }
 
     @Test
@@ -58,22 +58,22 @@ class ManualDriverTest {
     void copyShowsTheInstructionsForEachServerOfTheStep() {
         Step copies = step(PLAN, CopyStores.class);
 
-        for (ServerName server : ((CopyStores) copies.action()).copies()) {
+        for (ServerName server : ((CopyStores) copies.action()).serversToCopy()) {
             assertThat(instructionsOf(driver.copy(server)))
-                    .contains(copies.byHand().expect());
+                    .contains(copies.byHand().instructions());
         }
         assertThat(driver.copies()).isFalse();
     }
 
     @Test
     void aReloadIsPartOfTheStepThatChangesTheTags() {
-        Plan fallback = SilentServer.fallback("2.9.10");
+        Plan fallback = UnreachableServerFixtures.fallback("2.9.10");
         Step retag = step(fallback, RetagServer.class);
-        var manualDriver = new ManualDriver(fallback, step -> step.byHand().expect(), question -> false);
+        var manualDriver = new ManualDriver(fallback, step -> step.byHand().instructions(), question -> false);
 
         assertThat(instructionsOf(manualDriver.reload(((RetagServer) retag.action()).server())))
                 .isEqualTo(instructionsOf(manualDriver.retag((RetagServer) retag.action())))
-                .contains(retag.byHand().expect());
+                .contains(retag.byHand().instructions());
     }
 
     @Test
@@ -86,7 +86,7 @@ class ManualDriverTest {
                 .orElseThrow();
         var prompts = new ArrayList<String>();
 
-        assertThat(new ManualDriver(converge, step -> step.byHand().expect(), prompts::add)
+        assertThat(new ManualDriver(converge, step -> step.byHand().instructions(), prompts::add)
                         .configure(configure, REACHABLE))
                 .isInstanceOf(Outcome.Acted.class);
         assertThat(prompts)
@@ -95,7 +95,7 @@ class ManualDriverTest {
                 .contains("check it with", "`done`")
                 .doesNotContain("nats request");
         assertThat(instructionsOf(
-                        new ManualDriver(converge, step -> step.byHand().expect(), question -> false)
+                        new ManualDriver(converge, step -> step.byHand().instructions(), question -> false)
                                 .configure(configure, REACHABLE)))
                 .contains("nats request");
     }

@@ -18,17 +18,17 @@ public record GoldenFile(Path path) {
      * Returns whether golden files are to be rewritten. Maven passes an unset property as an empty text or as its
      * placeholder.
      */
-    public static boolean rewriting() {
+    public static boolean isRewriting() {
         return "write".equals(System.getProperty("golden"));
     }
 
     /** Fails unless the text equals the file byte for byte. */
-    public void mustHold(String actual) {
+    public void assertMatches(String actual) {
         String expected = text();
         if (expected.equals(actual)) {
             return;
         }
-        if (rewriting()) {
+        if (isRewriting()) {
             write(actual);
             fail("rewrote " + path + "; read the change, then run again without -Dgolden=write");
         }

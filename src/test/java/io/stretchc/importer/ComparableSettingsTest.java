@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.compiler.conf.ConfMeaning;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ class ComparableSettingsTest {
         ConfBlock configuration = read(compiled);
 
         assertThat(SettingChanges.between(
-                        ToldSettings.of(report, configuration), ToldSettings.of(configuration, report)))
+                        ComparableSettings.of(report, configuration), ComparableSettings.of(configuration, report)))
                 .extracting(c -> c.name() + " " + c.how().word())
                 .isEqualTo(difference == null ? List.of() : List.of(difference));
     }
@@ -91,6 +91,6 @@ class ComparableSettingsTest {
     }
 
     private static ConfBlock read(String text) throws ConfException {
-        return ConfMeaning.of(ConfReader.plain().read("nats.conf", text));
+        return ConfNormalizer.normalize(ConfReader.standalone().read("nats.conf", text));
     }
 }

@@ -138,7 +138,7 @@ class TopologyImporterTest {
                 .map(json -> new StreamConf("APP", StreamRequest.settings(json), null))
                 .toList();
 
-        String text = TopologyImport.of(
+        String text = TopologyImporter.importCluster(
                         servers(Topologies.compile(topology))
                                 .values()
                                 .iterator()
@@ -156,7 +156,7 @@ class TopologyImporterTest {
                 {"name":"A","description":"ssh://git@example/x","metadata":{"key":"id","owner":"shop"}}""");
         var stream = new StreamConf("$G", StreamRequest.settings(config), null);
 
-        assertThat(TopologyImport.of(servers("port: 4222"), VERSION, List.of(stream))
+        assertThat(TopologyImporter.importCluster(servers("port: 4222"), VERSION, List.of(stream))
                         .text())
                 .contains("owner: shop", "`description`", "`metadata.key`")
                 .doesNotContain(JsonRedaction.PLACEHOLDER);
@@ -167,7 +167,7 @@ class TopologyImporterTest {
         var stream = new StreamConf(
                 "$G", StreamRequest.settings("{\"name\":\"A\",\"allow_msg_ttl\":true,\"sealed\":false}"), null);
 
-        assertThat(TopologyImport.of(servers("port: 4222"), VERSION, List.of(stream))
+        assertThat(TopologyImporter.importCluster(servers("port: 4222"), VERSION, List.of(stream))
                         .text())
                 .contains("# The topology has no key for: allow_msg_ttl.\n");
     }
@@ -179,7 +179,7 @@ class TopologyImporterTest {
             servers.addAll(servers("server_name: " + name + ", cluster { name: C, listen: 6222 }"));
         }
 
-        String text = TopologyImport.of(
+        String text = TopologyImporter.importCluster(
                         servers,
                         VERSION,
                         List.of(
@@ -210,7 +210,7 @@ class TopologyImporterTest {
     private static Map<String, String> streamRequests(String topology) {
         var source = Topologies.resolve(topology).source();
         return source.streams().stream()
-                .collect(Collectors.toMap(s -> s.name().text(), s -> StreamRequest.of(s, source.tags(s))));
+                .collect(Collectors.toMap(s -> s.name().text(), s -> StreamRequest.of(s, source.placementTags(s))));
     }
 
     @Test
@@ -226,7 +226,7 @@ class TopologyImporterTest {
 
         assertRoundTrip(topology);
 
-        assertThat(TopologyImport.of(
+        assertThat(TopologyImporter.importCluster(
                                 servers(Topologies.compile(topology))
                                         .values()
                                         .iterator()
@@ -242,7 +242,7 @@ class TopologyImporterTest {
     void userOutsideAccountsIsImportedIntoTheGlobalAccount() throws Exception {
         List<ServerConf> servers = servers("authorization { user: a, password: $A }");
 
-        assertThat(TopologyImport.of(servers, VERSION, List.of()).text())
+        assertThat(TopologyImporter.importCluster(servers, VERSION, List.of()).text())
                 .contains(
                         "name: \"$G\"\n    users:\n      - { user: a, password: { env: A }, context: { name: nats-g } }");
     }
@@ -308,7 +308,7 @@ class TopologyImporterTest {
                 "server_name: n3\ncluster { name: C, port: 6222, routes: [ nats://10.0.0.1:16222, nats://10.0.0.2:16222 ] }");
 
         assertReproduced(servers);
-        assertThat(TopologyImport.of(servers, VERSION, List.of()).text())
+        assertThat(TopologyImporter.importCluster(servers, VERSION, List.of()).text())
                 .contains("another port than that on which n1, n2, n3 listen");
     }
 
@@ -339,7 +339,8 @@ class TopologyImporterTest {
 
     /** Asserts that the imported topology compiles to the same configurations. */
     private static void assertReproduced(List<ServerConf> servers) {
-        String topology = TopologyImport.of(servers, VERSION, List.of()).text();
+        String topology =
+                TopologyImporter.importCluster(servers, VERSION, List.of()).text();
 
         assertThat(Topologies.check(topology)).as(topology).noneMatch(d -> d.severity() == Severity.ERROR);
         var comparison =
@@ -356,7 +357,7 @@ class TopologyImporterTest {
         List<ServerConf> servers = servers(
                 "leafnodes { port: 7422, reconnect: 5, authorization { user: l, password: p, timeout: 0.75 } }");
 
-        assertThat(TopologyImport.of(servers, VERSION, List.of()).text())
+        assertThat(TopologyImporter.importCluster(servers, VERSION, List.of()).text())
                 .contains("timeout: 0.75")
                 .contains("reconnect: 5");
     }
@@ -367,9 +368,9 @@ class TopologyImporterTest {
                 server_name: $POD_NAME
                 jetstream { store_dir: /data }
                 cluster { name: C, port: 6222, routes: [ nats://n-0.n-headless:6222, nats://n-1.n-headless:6222 ] }
-                """).get(0).servers();
+                """).get(0).expandToServers();
 
-        assertThat(TopologyImport.of(servers, VERSION, List.of()).text())
+        assertThat(TopologyImporter.importCluster(servers, VERSION, List.of()).text())
                 .contains("# Servers: those that the routes lead to; `server_name` comes from the environment.")
                 .contains("{ name: n-0, host: n-0.n-headless }", "{ name: n-1, host: n-1.n-headless }");
     }
@@ -381,7 +382,8 @@ class TopologyImporterTest {
         var comparison =
                 new ConfComparison(new ConfigCompiler(Topologies.templates()), Resources.reloads(), variable -> null);
 
-        String topology = TopologyImport.of(servers, VERSION, List.of()).text();
+        String topology =
+                TopologyImporter.importCluster(servers, VERSION, List.of()).text();
 
         assertThat(comparison.servers(servers, Topologies.resolve(topology)))
                 .extracting(ServerChange::effect)
@@ -390,7 +392,8 @@ class TopologyImporterTest {
 
     @Test
     void portFromAnUnknownVariableIsOmitted() throws Exception {
-        String topology = TopologyImport.of(servers("port: $PORT\nhttp_port: $MONITOR"), VERSION, List.of())
+        String topology = TopologyImporter.importCluster(
+                        servers("port: $PORT\nhttp_port: $MONITOR"), VERSION, List.of())
                 .text();
 
         assertThat(Topologies.check(topology)).as(topology).noneMatch(d -> d.severity() == Severity.ERROR);
@@ -402,7 +405,7 @@ class TopologyImporterTest {
                 "server_name: n1\ncluster { name: C, listen: \"[fd00::1]:6222\", routes: [ \"nats://[fd00::2]:6222\" ] }",
                 "server_name: n2\ncluster { name: C, listen: \"[fd00::2]:6222\", routes: [ \"nats://[fd00::1]:6222\" ] }");
 
-        assertThat(TopologyImport.of(servers, VERSION, List.of()).text())
+        assertThat(TopologyImporter.importCluster(servers, VERSION, List.of()).text())
                 .contains("{ name: n1, host: \"fd00::1\"", "{ name: n2, host: \"fd00::2\"");
         assertReproduced(servers);
     }
@@ -414,7 +417,8 @@ class TopologyImporterTest {
                 "server_name: n%d\ncluster { name: C, listen: \"[fd00::%<d]:6222\", routes: [ nats://c.internal:6222 ] }";
         List<ServerConf> servers = servers(text.formatted(1), text.formatted(2));
 
-        String topology = TopologyImport.of(servers, VERSION, List.of()).text();
+        String topology =
+                TopologyImporter.importCluster(servers, VERSION, List.of()).text();
 
         assertThat(topology).contains("host: \"fd00::1\"", "host: \"fd00::2\"");
         assertThat(Topologies.check(topology)).as(topology).noneMatch(d -> d.severity() == Severity.ERROR);
@@ -483,7 +487,8 @@ class TopologyImporterTest {
         Map<String, List<ServerConf>> clusters = servers(Topologies.compile(topology));
         assertThat(clusters).isNotEmpty();
         for (List<ServerConf> servers : clusters.values()) {
-            String text = TopologyImport.of(servers, VERSION, List.of()).text();
+            String text =
+                    TopologyImporter.importCluster(servers, VERSION, List.of()).text();
 
             assertThat(Topologies.check(text)).as(topology + text).noneMatch(d -> d.severity() == Severity.ERROR);
             Map<String, Object> content = resolvedSettings(text);
@@ -498,12 +503,14 @@ class TopologyImporterTest {
                         .filter(s -> s.name().equals(server.name()))
                         .findFirst()
                         .orElseThrow()
-                        .meaning();
-                assertThat(SettingChanges.between(server.meaning(), other))
+                        .settings();
+                assertThat(SettingChanges.between(server.settings(), other))
                         .as(text)
                         .isEmpty();
             }
-            assertThat(TopologyImport.of(recompiled, VERSION, List.of()).text()).isEqualTo(text);
+            assertThat(TopologyImporter.importCluster(recompiled, VERSION, List.of())
+                            .text())
+                    .isEqualTo(text);
         }
     }
 
@@ -521,7 +528,7 @@ class TopologyImporterTest {
                     "server " + s.name(),
                     List.of(
                             String.valueOf(s.site()),
-                            s.route(),
+                            s.routeAddress(),
                             s.listen(),
                             s.advertise(),
                             s.ports(),
@@ -555,7 +562,7 @@ class TopologyImporterTest {
         var servers = new ArrayList<ServerConf>();
         for (int i = 0; i < texts.length; i++) {
             String file = "n" + (i + 1) + ".conf";
-            servers.add(ServerConf.of(file, ConfReader.plain().read(file, texts[i])));
+            servers.add(ServerConf.of(file, ConfReader.standalone().read(file, texts[i])));
         }
         return servers;
     }
@@ -575,8 +582,8 @@ class TopologyImporterTest {
                 accounts { APP { users: [ { user: a, password: hidden6 }, { user: b, password: $B_PASS } ] } }
                 """;
 
-        TopologyImport.Imported imported =
-                TopologyImport.of(servers(text, text.replace("name: n1", "name: n2")), VERSION, List.of());
+        TopologyImporter.Imported imported =
+                TopologyImporter.importCluster(servers(text, text.replace("name: n1", "name: n2")), VERSION, List.of());
 
         assertThat(imported.text()).doesNotContain("hidden").contains("/etc/hub.creds");
         assertThat(imported.secrets())
@@ -601,7 +608,8 @@ class TopologyImporterTest {
                         + " nats://h4:6222 ] }\n")
                 .toArray(String[]::new);
 
-        assertThat(TopologyImport.of(servers(texts), VERSION, List.of()).text())
+        assertThat(TopologyImporter.importCluster(servers(texts), VERSION, List.of())
+                        .text())
                 .contains("# Sites: a guess from the names of the servers.")
                 .contains("# Hosts: those of paris-1, paris-2, madrid-3, madrid-4 are a guess from the routes.")
                 .contains("name: paris\n", "name: madrid\n", "host: h4");

@@ -85,7 +85,8 @@ class ConnectorTest {
         }
 
         Connection connect() throws QueryFault {
-            var login = new Login(List.of("nats://127.0.0.1:" + listener.getLocalPort()), "admin", "secret");
+            var login =
+                    new ConnectionSettings(List.of("nats://127.0.0.1:" + listener.getLocalPort()), "admin", "secret");
             return Connector.connect(login, UnaryOperator.identity());
         }
 

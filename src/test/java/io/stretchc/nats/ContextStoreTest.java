@@ -17,12 +17,12 @@ final class ContextStoreTest {
     @TempDir
     private Path home = Path.of("");
 
-    private Contexts contexts = new Contexts(Map.of());
+    private ContextStore contexts = new ContextStore(Map.of());
 
     @BeforeEach
     void directory() throws IOException {
         Files.createDirectories(home.resolve(".config/nats/context"));
-        contexts = new Contexts(Map.of("HOME", home.toString(), "SECRET", "s3cret"));
+        contexts = new ContextStore(Map.of("HOME", home.toString(), "SECRET", "s3cret"));
     }
 
     private void context(String name, String text) throws IOException {
@@ -35,7 +35,7 @@ final class ContextStoreTest {
                 {"url":"nats://h1:4222, tls://h2","user":"u","password":"env://SECRET","ca":"~/ca.crt",
                  "cert":"$HOME/c.crt","key":"/k","inbox_prefix":"_I","jetstream_domain":"hub","unknown":{"x":1}}""");
 
-        Login login = contexts.load("a");
+        ConnectionSettings login = contexts.load("a");
 
         assertThat(login.urls()).containsExactly("nats://h1:4222", "tls://h2");
         assertThat(login.credentials()).isEqualTo(new Credentials.UserPassword("u", "s3cret"));
@@ -76,7 +76,7 @@ final class ContextStoreTest {
         context("a", """
                 {"user":"u","password":"file://~/pass","ca":"file://$HOME/ca.crt","cert":"FILE://~/c.crt","key":"~/k"}""");
 
-        Login login = contexts.load("a");
+        ConnectionSettings login = contexts.load("a");
 
         assertThat(login.credentials()).isEqualTo(new Credentials.UserPassword("u", "with a blank "));
         assertThat(login.tls()).isEqualTo(new TlsFiles(home + "/ca.crt", home + "/c.crt", home + "/k", null, false));
@@ -96,7 +96,7 @@ final class ContextStoreTest {
         Files.writeString(home.resolve(".config/nats/context.txt"), "a\n");
 
         assertThat(contexts.selected()).contains("a");
-        assertThat(new Contexts(Map.of("XDG_CONFIG_HOME", home + "/none", "HOME", home.toString())).selected())
+        assertThat(new ContextStore(Map.of("XDG_CONFIG_HOME", home + "/none", "HOME", home.toString())).selected())
                 .isEmpty();
     }
 

@@ -22,14 +22,15 @@ final class CredentialsTest {
 
     @Test
     void jwtExpiringWithinAMonthHasAWarning() {
-        assertThat(expiringAt("2026-01-20T00:00:00Z").ending(NOW).orElseThrow()).contains("ends on 2026-01-20");
-        assertThat(expiringAt("2026-03-01T00:00:00Z").ending(NOW)).isEmpty();
+        assertThat(expiringAt("2026-01-20T00:00:00Z").expiryWarning(NOW).orElseThrow())
+                .contains("ends on 2026-01-20");
+        assertThat(expiringAt("2026-03-01T00:00:00Z").expiryWarning(NOW)).isEmpty();
     }
 
     @Test
     void jwtWithoutReadableExpiryHasNoWarning() {
-        assertThat(jwt("{}").ending(NOW)).isEmpty();
-        assertThat(new Credentials.UserJwt("no JWT", null).ending(NOW)).isEmpty();
-        assertThat(new Credentials.UserJwt("a.b.c", null).ending(NOW)).isEmpty();
+        assertThat(jwt("{}").expiryWarning(NOW)).isEmpty();
+        assertThat(new Credentials.UserJwt("no JWT", null).expiryWarning(NOW)).isEmpty();
+        assertThat(new Credentials.UserJwt("a.b.c", null).expiryWarning(NOW)).isEmpty();
     }
 }

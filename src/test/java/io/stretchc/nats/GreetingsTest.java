@@ -36,7 +36,7 @@ class GreetingsTest {
         Greeting greeting = greet(serve("INFO {\"server_id\":\"NABC\",\"server_name\":\"us_1\",\"cluster\":\"STRETCH\","
                 + "\"version\":\"2.10.27\",\"tls_verify\": true}\r\nPING\r\n"));
 
-        assertThat(greeting.speaker()).contains(new ClusterQuery.Doorkeeper("NABC", "us_1", "STRETCH", "2.10.27"));
+        assertThat(greeting.server()).contains(new ClusterQuery.Doorkeeper("NABC", "us_1", "STRETCH", "2.10.27"));
         assertThat(greeting.requiresClientCertificate()).isTrue();
         assertThat(greeting.failure()).isNull();
     }
@@ -46,7 +46,7 @@ class GreetingsTest {
         Greeting greeting =
                 greet(serve("INFO {\"server_id\":\"NABC\",\"server_name\":\"us_1\",\"version\":\"2.10.27\"}\r\n"));
 
-        assertThat(greeting.speaker()).contains(new ClusterQuery.Doorkeeper("NABC", "us_1", "", "2.10.27"));
+        assertThat(greeting.server()).contains(new ClusterQuery.Doorkeeper("NABC", "us_1", "", "2.10.27"));
         assertThat(greeting.requiresClientCertificate()).isFalse();
     }
 
@@ -57,11 +57,11 @@ class GreetingsTest {
             urls.add(serve("INFO {\"server_id\":\"N" + i + "\",\"version\":\"2.10.27\"}\r\n"));
         }
 
-        List<Greeting> greetings = Greetings.at(urls).all();
+        List<Greeting> greetings = Greetings.collect(urls).awaitAll();
 
         assertThat(greetings).extracting(Greeting::url).containsExactlyElementsOf(urls);
         for (int i = 0; i < 40; i++) {
-            assertThat(greetings.get(i).speaker().orElseThrow().id()).isEqualTo("N" + i);
+            assertThat(greetings.get(i).server().orElseThrow().id()).isEqualTo("N" + i);
         }
     }
 
@@ -70,7 +70,7 @@ class GreetingsTest {
     void otherProtocolFailsAsNotNats(String line) throws Exception {
         Greeting greeting = greet(serve(line));
 
-        assertThat(greeting.speaker()).isEmpty();
+        assertThat(greeting.server()).isEmpty();
         assertThat(greeting.failure()).isEqualTo(Greeting.Failure.NOT_NATS);
     }
 
@@ -84,7 +84,7 @@ class GreetingsTest {
     void immediateCloseFailsAsBroken() throws Exception {
         Greeting greeting = greet(serve(""));
 
-        assertThat(greeting.speaker()).isEmpty();
+        assertThat(greeting.server()).isEmpty();
         assertThat(greeting.failure()).isEqualTo(Greeting.Failure.BROKEN);
     }
 
@@ -94,12 +94,12 @@ class GreetingsTest {
         String late = serve("INFO {\"server_id\":\"NLATE\",\"version\":\"2.10.27\"}\r\n", asked);
         String prompt = serve("INFO {\"server_id\":\"NPROMPT\",\"version\":\"2.10.27\"}\r\n");
 
-        Greetings greetings = Greetings.at(List.of(late, prompt));
+        Greetings greetings = Greetings.collect(List.of(late, prompt));
 
         assertThat(greetings.awaitPrompt()).extracting(Greeting::url).containsExactly(prompt);
         asked.countDown();
-        assertThat(greetings.all())
-                .extracting(g -> g.speaker().orElseThrow().id())
+        assertThat(greetings.awaitAll())
+                .extracting(g -> g.server().orElseThrow().id())
                 .containsExactly("NLATE", "NPROMPT");
     }
 
@@ -128,7 +128,7 @@ class GreetingsTest {
     }
 
     private static Greeting greet(String url) {
-        return Greetings.at(List.of(url)).all().get(0);
+        return Greetings.collect(List.of(url)).awaitAll().get(0);
     }
 
     /** Starts a server that sends the text to one client and then closes; returns its URL. */

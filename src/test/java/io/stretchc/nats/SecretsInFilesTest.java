@@ -76,8 +76,8 @@ class SecretsInFilesTest {
 
     @Test
     void aPasswordIsTheFirstLine() throws Exception {
-        assertThat(KeyFiles.password(file("pass word\n# since May\n"))).isEqualTo("pass word");
-        assertThatThrownBy(() -> KeyFiles.password(file("\nsecret"))).isInstanceOf(CredentialsException.class);
+        assertThat(KeyFiles.readPassword(file("pass word\n# since May\n"))).isEqualTo("pass word");
+        assertThatThrownBy(() -> KeyFiles.readPassword(file("\nsecret"))).isInstanceOf(CredentialsException.class);
     }
 
     @Test

@@ -7,8 +7,8 @@ import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.ClusterLock.State;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Greetings;
-import io.stretchc.nats.Login;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,8 +152,8 @@ final class ApplyLockIT {
     }
 
     private static ClusterLock connectLock(int port, String user, String cluster, int run) throws Exception {
-        var login = new Login(List.of(url(port)), user, "secret");
-        return ClusterLock.connect(login, Greetings.at(login.urls()), cluster, holder(run));
+        var login = new ConnectionSettings(List.of(url(port)), user, "secret");
+        return ClusterLock.connect(login, Greetings.collect(login.urls()), cluster, holder(run));
     }
 
     private static ClusterLock.Holder holder(int run) {

@@ -137,7 +137,7 @@ record Certificates(Path directory) {
 
     /** Returns the fingerprint of a certificate's public key, as {@code pinned_certs} lists it. */
     String fingerprint(String name) throws IOException, GeneralSecurityException {
-        MessageDigest digest = Sha256.begin();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(readCertificate(name).getPublicKey().getEncoded());
         return Sha256.hex(digest);
     }

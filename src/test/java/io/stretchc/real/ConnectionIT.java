@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.nats.client.Connection;
 import io.nats.client.NKey;
 import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Connector;
 import io.stretchc.nats.Credentials;
 import io.stretchc.nats.JnatsQuery;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
 import io.stretchc.nats.TlsFiles;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
@@ -104,7 +104,7 @@ final class ConnectionIT {
                 + "cluster { name: C, listen: \"127.0.0.1:%d\", routes: [\"nats://127.0.0.1:%d\"] }\n";
         try (var n1 = startServer("n1", 24513, cluster.formatted(24523, 24524));
                 var n2 = startServer("n2", 24514, cluster.formatted(24524, 24523))) {
-            var login = new Login(List.of("tls://sys:right@localhost:24513"), (String) null, null)
+            var login = new ConnectionSettings(List.of("tls://sys:right@localhost:24513"), (String) null, null)
                     .with(new TlsFiles(home + "/tls/ca.crt", null, null, null, /* first= */ false));
             Connection connection = Connector.connect(login, o -> o);
             try {
@@ -154,14 +154,17 @@ final class ConnectionIT {
                 }
             });
             List<String> urls = List.of("nats://127.0.0.1:" + unresponsive.getLocalPort(), "nats://127.0.0.1:24517");
-            var logins = new Logins(
-                    new Login(urls, "SYS", "right"),
-                    new TreeMap<>(
-                            Map.of("ABC", new Login(urls, "ABC", "right"), "DEF", new Login(urls, "DEF", "right"))),
+            var logins = new ClusterConnectionSettings(
+                    new ConnectionSettings(urls, "SYS", "right"),
+                    new TreeMap<>(Map.of(
+                            "ABC",
+                            new ConnectionSettings(urls, "ABC", "right"),
+                            "DEF",
+                            new ConnectionSettings(urls, "DEF", "right"))),
                     "this test");
 
             try (var accounts = new LiveAccounts(logins);
-                    var system = JnatsQuery.system(logins, accounts.greetings(logins.system()))) {
+                    var system = JnatsQuery.connectToSystemAccount(logins, accounts.greetings(logins.system()))) {
                 List<String> servers = List.of(
                         accounts.query("ABC").serverId(), accounts.query("DEF").serverId());
                 accounts.transfer("ABC");
@@ -219,7 +222,7 @@ final class ConnectionIT {
                         Jwt.systemAccount(operator, system));
         try (var n1 = startServer("n1", 24516, accounts)) {
             Connection connection = Connector.connect(
-                    new Login(List.of("nats://127.0.0.1:24516"), (String) null, null)
+                    new ConnectionSettings(List.of("nats://127.0.0.1:24516"), (String) null, null)
                             .with(new Credentials.UserJwt(jwt, new String(user.getSeed()))),
                     o -> o);
             connection.close();

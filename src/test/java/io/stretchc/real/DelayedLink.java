@@ -18,7 +18,7 @@ final class DelayedLink implements AutoCloseable {
     private final ServerSocket listener;
     private final int target;
     private final Duration oneWay;
-    private final ScheduledExecutorService delivery = Threads.timers("delayed link", 1);
+    private final ScheduledExecutorService delivery = Threads.scheduledPool("delayed link", 1);
 
     DelayedLink(int port, int target, Duration oneWay) throws IOException {
         this.listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());

@@ -249,7 +249,7 @@ final class HostileValuesIT {
     private static List<String> tags() {
         return VALUES.stream()
                 .flatMap(v -> Stream.of(v, "t" + v + "t"))
-                .filter(t -> t.equals(Tag.fold(t)))
+                .filter(t -> t.equals(Tag.normalize(t)))
                 .toList();
     }
 

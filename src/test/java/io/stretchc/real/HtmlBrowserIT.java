@@ -56,7 +56,7 @@ final class HtmlBrowserIT {
                     writePage(
                             home,
                             "hostile",
-                            renderReport(DrillReport.Outcome.BROKEN, words + "<script>alert(1)</script>")),
+                            renderReport(DrillReport.Outcome.GUARANTEE_VIOLATED, words + "<script>alert(1)</script>")),
                     "drill-hostile");
             assertRenders(
                     browser, writePage(home, "drill", renderReport(DrillReport.Outcome.PASSED, "STRETCH")), "drill");

@@ -3,8 +3,8 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
 import io.stretchc.release.KnownSettings;
+import io.stretchc.release.KnownVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class KnownSettingsIT {
         var known = new TreeSet<String>();
         var listed = new TreeSet<String>();
         for (String block : BLOCKS.keySet()) {
-            for (String name : KnownSettings.names(block, KnownReleases.newest())) {
+            for (String name : KnownSettings.names(block, KnownVersions.newest())) {
                 if (KnownSettings.has(block, name, version)) {
                     listed.add(block + "." + name);
                 }

@@ -145,19 +145,20 @@ final class NatsCliAgreementIT {
     private static void assertServer(ClusterSnapshot snapshot, List<String> cells) {
         var name = new ServerName(cells.get(1).replace("*", ""));
         ServerState ours = snapshot.server(name).orElseThrow();
-        assertThat(ours.namesItselfLeader())
+        assertThat(ours.claimsMetaLeadership())
                 .as("leader " + name)
                 .isEqualTo(cells.get(1).endsWith("*"));
         assertThat(ours.cluster()).isEqualTo(cells.get(2));
         assertThat(ours.domain()).isEqualTo(cells.get(3));
         List<StreamState> held = snapshot.streams().stream()
-                .filter(s -> s.now().copies().stream().anyMatch(c -> c.server().equals(name)))
+                .filter(s ->
+                        s.now().replicas().stream().anyMatch(c -> c.server().equals(name)))
                 .toList();
         long consumers = held.stream().mapToLong(s -> s.consumers().size()).sum();
         long messages = held.stream()
-                .flatMap(s -> s.now().copies().stream())
+                .flatMap(s -> s.now().replicas().stream())
                 .filter(c -> c.server().equals(name))
-                .mapToLong(StreamState.Copy::messages)
+                .mapToLong(StreamState.Replica::messages)
                 .sum();
         assertThat(List.of("" + held.size(), "" + consumers, "" + messages))
                 .as("streams, consumers, messages of " + name)
@@ -186,7 +187,7 @@ final class NatsCliAgreementIT {
                 .isEqualTo(info.path("cluster").path("leader").asText());
         assertGroup(info, ours.members());
         JsonNode state = info.path("state");
-        for (StreamState.Copy copy : ours.now().copies()) {
+        for (StreamState.Replica copy : ours.now().replicas()) {
             assertThat(copy.messages()).isEqualTo(state.path("messages").asLong());
             assertThat(copy.bytes()).isEqualTo(state.path("bytes").asLong());
             assertThat(copy.firstSequence()).isEqualTo(state.path("first_seq").asLong());
@@ -213,7 +214,7 @@ final class NatsCliAgreementIT {
         assertGroup(info, ours.members());
         assertThat(now.delivered())
                 .isEqualTo(info.path("delivered").path("stream_seq").asLong());
-        assertThat(now.deliveredConsumer())
+        assertThat(now.deliveredConsumerSequence())
                 .isEqualTo(info.path("delivered").path("consumer_seq").asLong());
         assertThat(now.ackFloor())
                 .isEqualTo(info.path("ack_floor").path("stream_seq").asLong());
@@ -276,7 +277,7 @@ final class NatsCliAgreementIT {
         assertThat(gathered.servers())
                 .allMatch(s ->
                         ids.contains(s.now().id() + s.now().started() + s.now().configDigest() + s.site()));
-        assertThat(ObservedCluster.findStream(gathered, "foo").now().copies())
-                .isEqualTo(ObservedCluster.findStream(live, "foo").now().copies());
+        assertThat(ObservedCluster.findStream(gathered, "foo").now().replicas())
+                .isEqualTo(ObservedCluster.findStream(live, "foo").now().replicas());
     }
 }

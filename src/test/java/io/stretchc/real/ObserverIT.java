@@ -8,7 +8,7 @@ import io.nats.client.PullSubscribeOptions;
 import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.Placement;
 import io.nats.client.api.StreamConfiguration;
-import io.stretchc.cluster.observe.Expected;
+import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -20,8 +20,8 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.JnatsQuery;
-import io.stretchc.nats.Login;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,10 +78,10 @@ final class ObserverIT {
     private static void assertObservesUnexpectedServers() throws Exception {
         var expectedServers = new TreeMap<ServerName, SiteName>();
         expectedServers.put(new ServerName("emea_1"), new SiteName("emea"));
-        var login = new Login(List.of("nats://127.0.0.1:" + PORTS + "20"), "admin", "stretch");
+        var login = new ConnectionSettings(List.of("nats://127.0.0.1:" + PORTS + "20"), "admin", "stretch");
         try (var query = JnatsQuery.connect(login)) {
-            var observer = new Observer(query, new TreeMap<>(), Timeouts.USUAL, InstantSource.system());
-            assertThat(observer.observe(new Expected("STRETCH", expectedServers))
+            var observer = new Observer(query, new TreeMap<>(), Timeouts.DEFAULT, InstantSource.system());
+            assertThat(observer.observe(new ExpectedCluster("STRETCH", expectedServers))
                             .servers())
                     .extracting(server -> server.name().text())
                     .containsExactlyElementsOf(ObservedCluster.SERVERS);
@@ -153,7 +153,7 @@ final class ObserverIT {
                 .containsExactlyInAnyOrderElementsOf(placed);
         assertThat(foo.now().listed()).isTrue();
         assertThat(foo.config().placementTags()).containsExactly("ha:1");
-        assertThat(foo.now().copies())
+        assertThat(foo.now().replicas())
                 .hasSize(3)
                 .allMatch(c -> c.messages() == 5 && c.firstSequence() == 1 && c.lastSequence() == 5 && c.bytes() > 0);
         var consumer = foo.consumers().get(0);
@@ -163,7 +163,7 @@ final class ObserverIT {
             assertThat(n.ackFloor()).isEqualTo(2);
             assertThat(n.delivered()).isBetween(2L, 5L);
         });
-        assertThat(ObservedCluster.findStream(snapshot, "KV_config").now().copies())
+        assertThat(ObservedCluster.findStream(snapshot, "KV_config").now().replicas())
                 .hasSize(3);
         assertThat(ObservedCluster.findStream(snapshot, "lone").members())
                 .extracting(Member::label)
@@ -192,7 +192,7 @@ final class ObserverIT {
         assertThat(snapshot.servers())
                 .extracting(server -> server.name().text())
                 .containsExactly("emea_1", "emea_2", "emea_3");
-        assertThat(snapshot.servers()).noneMatch(ServerState::namesItselfLeader);
+        assertThat(snapshot.servers()).noneMatch(ServerState::claimsMetaLeadership);
         assertThat(snapshot.meta().now().leader()).isNull();
         assertThat(snapshot.meta().size()).isEqualTo(6);
         List<String> members =
@@ -204,7 +204,7 @@ final class ObserverIT {
                                 : List.of(ObservedCluster.SERVERS));
         StreamState foo = ObservedCluster.findStream(snapshot, "foo");
         assertThat(foo.now().leader()).isNull();
-        assertThat(foo.now().copies()).hasSize(1).allMatch(c -> c.messages() == 5);
+        assertThat(foo.now().replicas()).hasSize(1).allMatch(c -> c.messages() == 5);
         assertThat(foo.members()).hasSize(3).noneMatch(Member::keepsUp);
         assertThat(foo.now().listed())
                 .as("without a meta leader there is no list")

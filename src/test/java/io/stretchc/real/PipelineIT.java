@@ -103,7 +103,7 @@ final class PipelineIT {
         pipeline.secrets.putAll(PASSWORDS);
         pipeline.secrets.putAll(Map.of("SSH_KEY", "unused", "SSH_KNOWN_HOSTS", "unused"));
         hosts = new LoopbackHosts(home.resolve("hosts"), version, PASSWORDS);
-        ScheduledExecutorService writer = Threads.timers("writer", 1);
+        ScheduledExecutorService writer = Threads.scheduledPool("writer", 1);
         try {
             startServers(TOPOLOGY.formatted(version, home) + hosts.lifecycle());
             firstCommitListsAndChecksCredentials();

@@ -60,7 +60,7 @@ final class PipelineReviewIT {
         addSection(page, "A stream is kept once only", "replicas: 3, placement: ha1", "replicas: 1, placement: ha1");
 
         assertThat(api.comments()).hasSize(1);
-        new GoldenFile(PAGE).mustHold(page.toString());
+        new GoldenFile(PAGE).assertMatches(page.toString());
     }
 
     @Test

@@ -90,7 +90,7 @@ final class ReloadTableIT {
             }
         }
 
-        new GoldenFile(TABLE).mustHold(formatTable(answers));
+        new GoldenFile(TABLE).assertMatches(formatTable(answers));
     }
 
     /**
@@ -104,9 +104,9 @@ final class ReloadTableIT {
         var mismatches = new ArrayList<String>();
         for (Map.Entry<String, Change> change : changes().entrySet()) {
             String[] key = change.getKey().split(" ", 2);
-            boolean reloads = ReloadTable.read(Files.readString(TABLE))
+            boolean reloads = ReloadTable.parse(Files.readString(TABLE))
                     .verdict(key[0], key[1], ServerVersion.parse(version).orElseThrow())
-                    .reloads();
+                    .isReloadable();
             String server = "servers/" + change.getValue().server + ".conf";
             writeConfigs(home.resolve("before"), change.getValue().server, change.getValue().before);
             writeConfigs(home.resolve("after"), change.getValue().server, change.getValue().after);

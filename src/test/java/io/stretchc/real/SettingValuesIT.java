@@ -60,6 +60,6 @@ final class SettingValuesIT {
     private static boolean isRejectedAtItsLine(String version, Path file) {
         ProcessResult check =
                 ProcessRunner.run(Duration.ofMinutes(1), Binaries.of(version).toString(), "-t", "-c", file.toString());
-        return !check.ok() && check.err().contains(file + ":1:");
+        return !check.isSuccess() && check.err().contains(file + ":1:");
     }
 }

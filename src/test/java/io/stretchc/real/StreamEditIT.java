@@ -220,8 +220,9 @@ final class StreamEditIT {
 
         for (JsonNode step : steps) {
             if (step.path("id").asText().matches("(create|edit|scale)-.*")) {
-                List<String> words =
-                        ShellWord.words(step.at("/by_hand/commands/0").asText()).orElseThrow();
+                List<String> words = ShellWord.splitLine(
+                                step.at("/by_hand/commands/0").asText())
+                        .orElseThrow();
                 cli.run(Stream.concat(
                                 Stream.of("--server=" + URL, "--user=app", "--password=app-pw"),
                                 words.stream().skip(1).filter(word -> !word.startsWith("--context=")))
@@ -251,7 +252,7 @@ final class StreamEditIT {
 
     private static void applyListedChange(JsonNode change, ObjectNode config) {
         String[] path = change.path("setting").asText().split("\\.", 2);
-        JsonNode value = JsonText.tree(change.path("after").asText());
+        JsonNode value = JsonText.parseOrMissing(change.path("after").asText());
         switch (path[0]) {
             case "metadata" -> config.withObjectProperty("metadata").set(path[1], value);
             case "sources" -> config.withArrayProperty("sources").add(value);
@@ -285,7 +286,7 @@ final class StreamEditIT {
     }
 
     private JsonNode showAsJson(String plan) {
-        return JsonText.tree(
+        return JsonText.parseOrMissing(
                 CommandRun.run(Map.of(), "show", plan, "--format", "json").out());
     }
 
@@ -311,7 +312,7 @@ final class StreamEditIT {
     }
 
     private void create(String config) {
-        String name = JsonText.tree(config).path("name").asText();
+        String name = JsonText.parseOrMissing(config).path("name").asText();
         await().untilAsserted(() -> request("CREATE." + name, config));
     }
 
@@ -330,7 +331,7 @@ final class StreamEditIT {
                 .exceptionally(timeout -> null)
                 .join();
         assertThat(response).as(operation).isNotNull();
-        JsonNode tree = JsonText.tree(new String(response.getData(), StandardCharsets.UTF_8));
+        JsonNode tree = JsonText.parseOrMissing(new String(response.getData(), StandardCharsets.UTF_8));
         assertThat(tree.has("error")).as("%s %s: %s", operation, body, tree).isFalse();
         return tree;
     }

@@ -30,7 +30,7 @@ final class ThrottledLink implements AutoCloseable {
         this.listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         this.target = target;
         this.maxBytesPerConnection = maxBytesPerConnection;
-        this.refill = Threads.timers("link", 1);
+        this.refill = Threads.scheduledPool("link", 1);
         Future<?> unused =
                 refill.scheduleAtFixedRate(() -> refill(chunksPerTick), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
         Threads.start("link", this::accept);

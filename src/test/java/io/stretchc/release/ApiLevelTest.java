@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApiLevelTest {
     @Test
     void requiredLevelIsReadFromTheMetadata() {
-        assertThat(ApiLevel.neededBy("{ \"metadata\": { \"_nats.req.level\": \"4\" } }"))
+        assertThat(ApiLevel.requiredBy("{ \"metadata\": { \"_nats.req.level\": \"4\" } }"))
                 .isEqualTo(4);
     }
 
@@ -23,6 +23,6 @@ class ApiLevelTest {
                 "{\"other\":{\"_nats.req.level\":\"4\"}}"
             })
     void configurationWithoutAValidLevelInItsMetadataRequiresLevelZero(String json) {
-        assertThat(ApiLevel.neededBy(json)).isZero();
+        assertThat(ApiLevel.requiredBy(json)).isZero();
     }
 }

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KnownVersionsTest {
     @Test
     void newestPatchOfEachMinorVersionIsListed() {
-        assertThat(KnownReleases.newestOfEach())
+        assertThat(KnownVersions.newestOfEachMinor())
                 .extracting(ServerVersion::toString)
                 .containsExactly("2.9.25", "2.10.29", "2.11.17", "2.12.15", "2.14.11", "2.15.4");
-        assertThat(KnownReleases.newest()).isEqualTo(version("2.15.4"));
+        assertThat(KnownVersions.newest()).isEqualTo(version("2.15.4"));
     }
 
     @ParameterizedTest
@@ -24,8 +24,8 @@ class KnownVersionsTest {
                 "2.14.5", "2.15.1", "2.15.3"
             })
     void publishedVersionIsNeitherSkippedNorNewer(String release) {
-        assertThat(KnownReleases.skips(version(release))).isFalse();
-        assertThat(KnownReleases.standsFor(version(release))).isEmpty();
+        assertThat(KnownVersions.wasSkipped(version(release))).isFalse();
+        assertThat(KnownVersions.findAssumedEquivalent(version(release))).isEmpty();
     }
 
     @ParameterizedTest
@@ -39,9 +39,9 @@ class KnownVersionsTest {
         "2.13.7, 2.12.15 2.14.0"
     })
     void unpublishedVersionIsSkippedAndHasNeighbours(String skipped, String neighbours) {
-        assertThat(KnownReleases.skips(version(skipped))).isTrue();
-        assertThat(KnownReleases.standsFor(version(skipped))).isEmpty();
-        assertThat(KnownReleases.nextTo(version(skipped)))
+        assertThat(KnownVersions.wasSkipped(version(skipped))).isTrue();
+        assertThat(KnownVersions.findAssumedEquivalent(version(skipped))).isEmpty();
+        assertThat(KnownVersions.neighboursOf(version(skipped)))
                 .extracting(ServerVersion::toString)
                 .containsExactly(neighbours.split(" "));
     }
@@ -59,22 +59,22 @@ class KnownVersionsTest {
         "3.0.0, 2.15.4"
     })
     void newerVersionIsTreatedAsTheNewestKnownBeforeIt(String newer, String known) {
-        assertThat(KnownReleases.standsFor(version(newer))).contains(version(known));
-        assertThat(KnownReleases.skips(version(newer))).isFalse();
+        assertThat(KnownVersions.findAssumedEquivalent(version(newer))).contains(version(known));
+        assertThat(KnownVersions.wasSkipped(version(newer))).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0", "1.4.1", "2.8.4", "2.8.99"})
     void versionBefore29IsNeitherSkippedNorNewer(String old) {
-        assertThat(KnownReleases.skips(version(old))).isFalse();
-        assertThat(KnownReleases.standsFor(version(old))).isEmpty();
+        assertThat(KnownVersions.wasSkipped(version(old))).isFalse();
+        assertThat(KnownVersions.findAssumedEquivalent(version(old))).isEmpty();
     }
 
     @Test
     void oldestKnownVersionIsTheFirstSupportedOne() {
         assertThat(ServerFact.SUPPORTED.since()).isEqualTo(version("2.9.0"));
-        assertThat(KnownReleases.nextTo(version("2.9.1"))).contains(version("2.9.0"));
-        assertThat(KnownReleases.nextTo(version("2.9.0"))).containsExactly(version("2.9.1"));
+        assertThat(KnownVersions.neighboursOf(version("2.9.1"))).contains(version("2.9.0"));
+        assertThat(KnownVersions.neighboursOf(version("2.9.0"))).containsExactly(version("2.9.1"));
     }
 
     private static ServerVersion version(String text) {

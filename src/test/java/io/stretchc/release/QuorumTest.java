@@ -22,7 +22,9 @@ class QuorumTest {
     @Test
     void evenGroupSizeAddsNoFaultTolerance() {
         for (int odd = 1; odd < 9; odd += 2) {
-            assertThat(Quorum.margin(odd + 1)).isEqualTo(Quorum.margin(odd)).isEqualTo(odd / 2);
+            assertThat(Quorum.faultTolerance(odd + 1))
+                    .isEqualTo(Quorum.faultTolerance(odd))
+                    .isEqualTo(odd / 2);
         }
     }
 }

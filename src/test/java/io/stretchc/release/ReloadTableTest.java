@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReloadTableTest {
-    private static final ReloadTable TABLE = ReloadTable.read("""
+    private static final ReloadTable TABLE = ReloadTable.parse("""
         # a comment
 
         setting  change   2.9.10   2.10.27  2.12.15  reason
@@ -40,7 +40,7 @@ class ReloadTableTest {
 
     @Test
     void reloadOnAnUnknownVersionNeedsAllVersionsToAgree() {
-        assertThat(verdict("tags", "changed", null).reloads()).isTrue();
+        assertThat(verdict("tags", "changed", null).isReloadable()).isTrue();
         assertThat(verdict("max", "raised", null))
                 .isEqualTo(ReloadTable.Verdict.restart("2.9.10 and 2.10.27 cannot reload it, so the server restarts"));
     }

@@ -89,7 +89,7 @@ class ServerFactTest {
     @ParameterizedTest
     @EnumSource
     void futureVersionHasTheFactsOfTheNewestKnownBeforeIt(ServerFact fact) {
-        for (ServerVersion newest : KnownReleases.newestOfEach()) {
+        for (ServerVersion newest : KnownVersions.newestOfEachMinor()) {
             for (int patch = newest.patch() + 1; patch < newest.patch() + 50; patch++) {
                 var later = new ServerVersion(newest.major(), newest.minor(), patch);
                 assertThat(fact.isTrueFor(later)).as("%s of %s", fact, later).isEqualTo(fact.isTrueFor(newest));
@@ -98,20 +98,20 @@ class ServerFactTest {
         for (String later : List.of("2.16.0", "2.17.3", "2.30.0", "3.0.0")) {
             assertThat(fact.isTrueFor(ServerVersion.parse(later).orElseThrow()))
                     .as("%s of %s", fact, later)
-                    .isEqualTo(fact.isTrueFor(KnownReleases.newest()));
+                    .isEqualTo(fact.isTrueFor(KnownVersions.newest()));
         }
     }
 
     @ParameterizedTest
     @EnumSource
     void evidenceNamesPublishedVersionsAndOneWhereTheFactIsTrue(ServerFact fact) {
-        List<ServerVersion> named = VERSION.matcher(fact.seen())
+        List<ServerVersion> named = VERSION.matcher(fact.evidence())
                 .results()
                 .map(MatchResult::group)
                 .map(v -> ServerVersion.parse(v).orElseThrow())
                 .toList();
 
-        assertThat(named).anyMatch(fact::isTrueFor).noneMatch(KnownReleases::skips);
+        assertThat(named).anyMatch(fact::isTrueFor).noneMatch(KnownVersions::wasSkipped);
     }
 
     @ParameterizedTest

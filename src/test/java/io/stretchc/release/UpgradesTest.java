@@ -20,8 +20,8 @@ class UpgradesTest {
         "2.15.1, 2.15.3, true"
     })
     void versionCompatibilityIsSymmetricAndAsMeasured(String one, String other, boolean together) {
-        assertThat(Upgrades.runTogether(version(one), version(other))).isEqualTo(together);
-        assertThat(Upgrades.runTogether(version(other), version(one))).isEqualTo(together);
+        assertThat(Upgrades.areCompatible(version(one), version(other))).isEqualTo(together);
+        assertThat(Upgrades.areCompatible(version(other), version(one))).isEqualTo(together);
     }
 
     @ParameterizedTest

@@ -16,11 +16,11 @@ class BackupViewTest {
     @Test
     void jsonHasTheFileHashesOfASavedStreamAndTheReasonForAMissingOne() throws Exception {
         var view = new BackupView(List.of(
-                new BackupView.Line("APP", "c", new Outcome.Failed("no leader")),
-                new BackupView.Line("APP", "b", new Outcome.Unchanged(manifest(List.of("reader")))),
-                new BackupView.Line("APP", "a", new Outcome.Made(manifest(List.of())))));
+                new BackupView.StreamResult("APP", "c", new Outcome.Failed("no leader")),
+                new BackupView.StreamResult("APP", "b", new Outcome.Unchanged(manifest(List.of("reader")))),
+                new BackupView.StreamResult("APP", "a", new Outcome.Created(manifest(List.of())))));
 
-        JsonNode json = new ObjectMapper().readTree(view.json());
+        JsonNode json = new ObjectMapper().readTree(view.renderJson());
 
         assertThat(json.path("complete").asBoolean()).isFalse();
         assertThat(json.path("streams")).extracting(JsonNode::toString).containsExactly("""
@@ -42,7 +42,7 @@ class BackupViewTest {
                 Instant.EPOCH,
                 new BackupManifest.State(3, 400, 1, 4),
                 "",
-                List.of(new BackupManifest.FileSum("stream.tar.s2", 1000, "abc")),
+                List.of(new BackupManifest.FileChecksum("stream.tar.s2", 1000, "abc")),
                 "{}",
                 List.of(),
                 unreachableConsumers);

@@ -48,8 +48,8 @@ class DiffRenderingTest {
 
     @Test
     void liveDiffWithAnUnreachableServerDoesNotClaimAMatch() {
-        TopologyDiff diff =
-                Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null).without(List.of(new ServerName("us_1")));
+        TopologyDiff diff = Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null)
+                .withoutUnreachable(List.of(new ServerName("us_1")));
 
         assertThat(TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, Screen.FILE))
                 .contains("Servers: 5 unchanged.", "warning: `us_1` does not answer, and is not compared.")

@@ -98,13 +98,13 @@ public class HtmlPlanTest {
                 List.of(new LossEntry(
                         name,
                         name,
-                        LossEntry.Fate.ONE_COPY_ALIVE,
+                        LossEntry.Impact.ONE_COPY_ALIVE,
                         List.of(new ServerName("emea_1")),
                         1,
                         1,
                         name,
                         null)),
-                List.of(new ConsumerLoss(name, name, List.of(name), ConsumerLoss.Fate.LOST, name)),
+                List.of(new ConsumerLoss(name, name, List.of(name), ConsumerLoss.Outcome.LOST, name)),
                 plan.pointOfNoReturn(),
                 List.of(name),
                 plan.steps());

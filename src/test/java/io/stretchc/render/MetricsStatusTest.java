@@ -2,10 +2,10 @@ package io.stretchc.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.change.survival.Reserve;
+import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
-import io.stretchc.cluster.snapshot.ServerState.Trip;
+import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
 import io.stretchc.cluster.status.World;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
@@ -34,7 +34,7 @@ final class MetricsStatusTest {
     private static String renderMetrics(World world) {
         return MetricsStatus.render(
                 world.status(),
-                Reserve.of(World.TOPOLOGY, world.look()),
+                FaultTolerance.of(World.TOPOLOGY, world.snapshot()),
                 new TreeMap<>(Map.of(new StreamId("APP", "foo"), Instant.EPOCH)),
                 Instant.ofEpochSecond(1_000_000_000));
     }
@@ -128,7 +128,7 @@ final class MetricsStatusTest {
                         .append(" | ")
                         .append(m.group(2))
                         .append(" |\n"));
-        new GoldenFile(Path.of("src/docs/reference/metrics.md")).mustHold(page.toString());
+        new GoldenFile(Path.of("src/docs/reference/metrics.md")).assertMatches(page.toString());
         assertThat(findAll("\\bstretchc_\\w+", alerts)).isNotEmpty().allMatch(m -> text.contains("\n" + m + "{"));
         assertThat(findAll("(?<=state=\"|trouble=~?\"|\\|)\\w+(?=[|\"])", alerts))
                 .isNotEmpty()
@@ -139,9 +139,9 @@ final class MetricsStatusTest {
     private static World clusterWithTwoRoutes() {
         World world = World.healthy();
         var trips = List.of(
-                new Trip(new ServerName("emea_1"), Duration.ofMillis(21)),
-                new Trip(new ServerName("emea_2"), Duration.ofMillis(20)),
-                new Trip(new ServerName("us_2"), Duration.ofMillis(1)));
+                new RoundTrip(new ServerName("emea_1"), Duration.ofMillis(21)),
+                new RoundTrip(new ServerName("emea_2"), Duration.ofMillis(20)),
+                new RoundTrip(new ServerName("us_2"), Duration.ofMillis(1)));
         world.server("us_1").links =
                 new ServerState.Links("2026-01-01T00:00:00Z", List.of(), List.of(), null, null, 0, trips);
         return world;

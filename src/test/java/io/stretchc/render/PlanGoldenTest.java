@@ -69,7 +69,7 @@ class PlanGoldenTest {
                 .append(steps)
                 .append('\n'));
 
-        new GoldenFile(GOLDEN.resolve(scenario + ".steps")).mustHold(text.toString());
+        new GoldenFile(GOLDEN.resolve(scenario + ".steps")).assertMatches(text.toString());
     }
 
     private static String describeSteps(Plan plan) {
@@ -100,7 +100,7 @@ class PlanGoldenTest {
         collectSentences(tree(plan("recover", "2.10.27")), shown);
         sentences.removeAll(shown);
 
-        new GoldenFile(GOLDEN.resolve("words.txt")).mustHold(String.join("\n", sentences) + "\n");
+        new GoldenFile(GOLDEN.resolve("words.txt")).assertMatches(String.join("\n", sentences) + "\n");
     }
 
     private static Map<String, Object> tree(Plan plan) {
@@ -123,10 +123,10 @@ class PlanGoldenTest {
         PlanView view = new PlanView(plan, new PlanCodec().id(plan), "plan.yaml");
 
         assertAll(
-                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.md")).mustHold(MarkdownPlan.render(view)),
-                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.yaml")).mustHold(new PlanCodec().yaml(plan)),
-                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.txt")).mustHold(TextPlan.render(view)),
-                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.sh")).mustHold(ShellPlan.render(view)));
+                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.md")).assertMatches(MarkdownPlan.render(view)),
+                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.yaml")).assertMatches(new PlanCodec().yaml(plan)),
+                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.txt")).assertMatches(TextPlan.render(view)),
+                () -> new GoldenFile(GOLDEN.resolve("recover-2.10.27.sh")).assertMatches(ShellPlan.render(view)));
     }
 
     private static Map<String, Object> storedFields(Object record) {

@@ -10,7 +10,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import java.io.IOException;
@@ -103,9 +103,10 @@ class ShellPlanTest {
             String body = block.substring(0, block.indexOf("\nfi\n"));
             for (Condition condition : step.before()) {
                 assertThat(body)
-                        .contains(condition instanceof Silent ? " || fail 'a server answers" : condition.sentence());
+                        .contains(
+                                condition instanceof Unreachable ? " || fail 'a server answers" : condition.describe());
             }
-            step.after().forEach(condition -> assertThat(body).contains(condition.sentence()));
+            step.after().forEach(condition -> assertThat(body).contains(condition.describe()));
         }
     }
 

@@ -18,38 +18,38 @@ class UnifiedDiffTest {
 
     @Test
     void equalTextsHaveNoDiff() {
-        assertThat(UnifiedDiff.of("a", "a", "x\n", "x\n")).isEmpty();
-        assertThat(UnifiedDiff.of("a", "a", "", "")).isEmpty();
+        assertThat(UnifiedDiff.render("a", "a", "x\n", "x\n")).isEmpty();
+        assertThat(UnifiedDiff.render("a", "a", "", "")).isEmpty();
     }
 
     @Test
     void changeIsShownWithFileNameAndThreeContextLines() {
-        assertThat(UnifiedDiff.of(
+        assertThat(UnifiedDiff.render(
                         "out/x.conf", "out/x.conf", "1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nfive\n6\n7\n8\n9\n"))
                 .isEqualTo("--- a/out/x.conf\n+++ b/out/x.conf\n@@ -2,7 +2,7 @@\n 2\n 3\n 4\n-5\n+five\n 6\n 7\n 8\n");
     }
 
     @Test
     void createdAndDeletedFilesAreComparedWithDevNull() {
-        assertThat(UnifiedDiff.of("", "x", "", "1\n2\n"))
+        assertThat(UnifiedDiff.render("", "x", "", "1\n2\n"))
                 .isEqualTo("--- /dev/null\n+++ b/x\n@@ -0,0 +1,2 @@\n+1\n+2\n");
-        assertThat(UnifiedDiff.of("x", "", "1\n", "")).isEqualTo("--- a/x\n+++ /dev/null\n@@ -1,1 +0,0 @@\n-1\n");
+        assertThat(UnifiedDiff.render("x", "", "1\n", "")).isEqualTo("--- a/x\n+++ /dev/null\n@@ -1,1 +0,0 @@\n-1\n");
     }
 
     @Test
     void missingFinalNewlineIsMarked() {
-        assertThat(UnifiedDiff.of("x", "x", "1", "1\n"))
+        assertThat(UnifiedDiff.render("x", "x", "1", "1\n"))
                 .isEqualTo("--- a/x\n+++ b/x\n@@ -1,1 +1,1 @@\n-1\n\\ No newline at end of file\n+1\n");
     }
 
     @Test
     void aCarriageReturnIsADifference() {
-        assertThat(UnifiedDiff.of("x", "x", "1\r\n2\n", "1\n2\n")).contains("-1\r\n+1\n");
+        assertThat(UnifiedDiff.render("x", "x", "1\r\n2\n", "1\n2\n")).contains("-1\r\n+1\n");
     }
 
     @Test
     void absolutePathIsMadeRelative() {
-        assertThat(UnifiedDiff.of("/o/x", "/o/x", "1\n", "2\n")).startsWith("--- a/o/x\n+++ b/o/x\n");
+        assertThat(UnifiedDiff.render("/o/x", "/o/x", "1\n", "2\n")).startsWith("--- a/o/x\n+++ b/o/x\n");
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class UnifiedDiffTest {
     private void assertPatchApplies(String name, String before, String after) throws IOException, InterruptedException {
         Path file = dir.resolve(name);
         Files.writeString(file, before);
-        String diff = UnifiedDiff.of(name, name, before, after);
+        String diff = UnifiedDiff.render(name, name, before, after);
         Path patch = Files.writeString(dir.resolve("diff"), diff);
         if (!diff.isEmpty()) {
             Process process = new ProcessBuilder("patch", "--binary", "-p1", "-i", patch.toString())

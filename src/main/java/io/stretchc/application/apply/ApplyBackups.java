@@ -9,7 +9,7 @@ import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -37,7 +37,7 @@ final class ApplyBackups {
 
     private final Plan plan;
     private final @Nullable String directory;
-    private final TreeMap<StreamId, StoredBackup.Whole> verified = new TreeMap<>();
+    private final TreeMap<StreamId, StoredBackup.Verified> verified = new TreeMap<>();
 
     ApplyBackups(Plan plan, @Nullable String directory) {
         this.plan = plan;
@@ -75,7 +75,7 @@ final class ApplyBackups {
                     `--backups`.""", stream.name());
         }
         try {
-            StoredBackup.Whole verifiedBackup = new StoredBackup(resolveInside(directory, backup.path())).check();
+            StoredBackup.Verified verifiedBackup = new StoredBackup(resolveInside(directory, backup.path())).verify();
             if (!verifiedBackup.sha256().equals(backup.sha256())
                     || !verifiedBackup.file().stream().equals(stream.name())) {
                 throw ApplyFailure.refused("""
@@ -100,21 +100,21 @@ final class ApplyBackups {
         } catch (InvalidPathException e) {
             // not a valid path, so not below any directory
         }
-        throw new BackupException(
-                "The backup " + Messages.of(path) + " is not inside the directory " + Messages.of(directory) + ".");
+        throw new BackupException("The backup " + Messages.quote(path) + " is not inside the directory "
+                + Messages.quote(directory) + ".");
     }
 
     /** Restores a stream. The caller has already deleted what was left of it. */
     Call.Reply restore(RestoreStream action, Transfer transfer, Cluster.Sending sending) {
-        StoredBackup.Whole verifiedBackup = verified.get(action.stream());
+        StoredBackup.Verified verifiedBackup = verified.get(action.stream());
         if (verifiedBackup == null) {
             return Call.Reply.fatal("its backup has not been read, "
-                    + DirectoryName.of(action.stream().name()));
+                    + DirectoryName.encode(action.stream().name()));
         }
         try {
             verifiedBackup.restore(transfer, action.tags(), action.replicas(), notifyOnce(sending));
             return Call.Reply.good(
-                    "restored from " + Messages.of(action.backup().path()));
+                    "restored from " + Messages.quote(action.backup().path()));
         } catch (TransferException e) {
             String text = String.valueOf(e.getMessage());
             return isRetryable(e) ? Call.Reply.passing(text) : Call.Reply.fatal(text);
@@ -129,7 +129,7 @@ final class ApplyBackups {
      * Returns the call that creates the consumers missing from a restored stream's archive; empty if none is missing.
      */
     Optional<Call> restoreConsumers(StreamId stream, Cluster cluster) {
-        StoredBackup.Whole verifiedBackup = verified.get(stream);
+        StoredBackup.Verified verifiedBackup = verified.get(stream);
         if (verifiedBackup == null) {
             return Optional.empty();
         }
@@ -137,13 +137,13 @@ final class ApplyBackups {
         if (missing.remarks().isEmpty()) {
             return Optional.empty();
         }
-        String detail = "create the consumers of " + Messages.of(stream.name()) + " that its archive lacks";
+        String detail = "create the consumers of " + Messages.quote(stream.name()) + " that its archive lacks";
         return Optional.of(new Call(detail, Duration.ofSeconds(1), () -> {
             Optional<ClusterQuery> account = cluster.account(stream.account());
             if (account.isEmpty()) {
                 return Call.Reply.fatal("there are no credentials for its account.");
             }
-            return missing.create(account.get())
+            return missing.createMissing(account.get())
                     .map(failure -> Call.Reply.passing(failure + "."))
                     .orElseGet(() -> Call.Reply.good(String.join(" ", missing.remarks())));
         }));
@@ -151,7 +151,7 @@ final class ApplyBackups {
 
     /** The name can still be in use because the deletion before the restore has not reached every server. */
     private static boolean isRetryable(TransferException failure) {
-        return failure.passing()
+        return failure.isRetryable()
                 || failure.hasError(ErrorCode.RESTORE_NAME_IN_USE)
                 || failure.error().filter(JetStreamApiError::isRetryable).isPresent();
     }

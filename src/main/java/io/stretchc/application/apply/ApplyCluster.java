@@ -1,6 +1,6 @@
 package io.stretchc.application.apply;
 
-import static io.stretchc.recovery.steps.Trait.CONFIGURES;
+import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
@@ -14,13 +14,13 @@ import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ClusterLock;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
@@ -54,7 +54,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
 
     private final ApplyLock lock;
     private @Nullable LiveAccounts accounts;
-    private @Nullable Logins credentials;
+    private @Nullable ClusterConnectionSettings credentials;
     private @Nullable ServerPingMonitor system;
     private volatile List<ServerState> lastMembers = List.of();
 
@@ -66,8 +66,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             ApplyBackups backups,
             ClusterLock.Holder lockHolder) {
         needsConfigurations = plan.steps().stream()
-                .anyMatch(
-                        s -> s.action().is(CONFIGURES) || s.after().stream().anyMatch(Condition::needsConfigurations));
+                .anyMatch(s -> s.action().is(CONFIGURES_SERVER)
+                        || s.after().stream().anyMatch(Condition::needsConfigurations));
         this.backups = backups;
         this.connection = connection;
         this.console = console;
@@ -112,18 +112,18 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             try {
                 account(name).ifPresent(q -> connections.put(name, q));
             } catch (QueryFault e) {
-                unlisted.add("account " + Messages.of(name) + ": " + e.getMessage());
+                unlisted.add("account " + Messages.quote(name) + ": " + e.getMessage());
             }
         }
-        ClusterSnapshot snapshot = new Observer(systemConnection(), connections, Timeouts.USUAL, console.clock()::now)
+        ClusterSnapshot snapshot = new Observer(systemConnection(), connections, Timeouts.DEFAULT, console.clock()::now)
                 .withoutConfigurations()
                 .observe(LiveCluster.expected(topology));
         snapshot.gaps().stream()
                 .filter(gap -> gap.account().filter(connections::containsKey).isPresent())
-                .forEach(gap -> unlisted.add(Messages.sentence(gap.subject() + ": " + gap.reason())));
+                .forEach(gap -> unlisted.add(Messages.sanitizeSentence(gap.subject() + ": " + gap.reason())));
         return new Unheld(
                 snapshot.streams().stream()
-                        .filter(s -> s.now().copies().isEmpty())
+                        .filter(s -> s.now().replicas().isEmpty())
                         .toList(),
                 unlisted);
     }
@@ -136,7 +136,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     private synchronized ServerPingMonitor systemConnection() throws QueryFault {
         ServerPingMonitor monitor = system;
         if (monitor == null) {
-            JnatsQuery connected = JnatsQuery.system(
+            JnatsQuery connected = JnatsQuery.connectToSystemAccount(
                     credentials(), accounts().greetings(credentials().system()));
             monitor = new ServerPingMonitor(connected, console.clock()::nanos);
             system = monitor;
@@ -145,11 +145,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         return monitor;
     }
 
-    private synchronized Logins credentials() throws QueryFault {
+    private synchronized ClusterConnectionSettings credentials() throws QueryFault {
         try {
-            Logins cached = credentials;
+            ClusterConnectionSettings cached = credentials;
             if (cached == null) {
-                cached = connection.logins(console, topology);
+                cached = connection.findLogins(console, topology);
                 credentials = cached;
             }
             return cached;
@@ -176,22 +176,22 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     public Optional<ClusterQuery> account(String name) throws QueryFault {
         LiveAccounts cached = accounts();
         try {
-            return cached.reaches(name) ? Optional.of(cached.query(name)) : Optional.empty();
+            return cached.hasCredentials(name) ? Optional.of(cached.query(name)) : Optional.empty();
         } catch (QueryFault e) {
             if (e.reason() != QueryFault.Reason.LOGIN) {
                 throw e;
             }
             throw new QueryFault(
                     e.reason(),
-                    e.getMessage() + " This is the login to the account " + Messages.of(name)
-                            + ": check it, or give another login with --account-context " + Messages.plain(name)
+                    e.getMessage() + " This is the login to the account " + Messages.quote(name)
+                            + ": check it, or give another login with --account-context " + Messages.sanitize(name)
                             + "=NAME.");
         }
     }
 
     @Override
     public Call.Reply restore(RestoreStream action, Sending sending) throws QueryFault {
-        Login login = credentials().accounts().get(action.stream().account());
+        ConnectionSettings login = credentials().accounts().get(action.stream().account());
         if (login == null) {
             return Call.Reply.fatal("there is no login to its account");
         }

@@ -2,9 +2,9 @@ package io.stretchc.application.apply;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.ClusterLock.State;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +30,10 @@ final class ApplyLock implements AutoCloseable {
         held = lock;
         State state = lock.acquire(servers);
         if (state instanceof State.HeldBy other) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(
+                    """
                     Another apply is working on this cluster now: %s. No changes were made. Wait until it has finished,
-                    then run this command again.""", Messages.sentence(other.holder().description()));
+                    then run this command again.""", Messages.sanitizeSentence(other.holder().description()));
         }
         if (state instanceof State.Unknown unknown) {
             throw ApplyFailure.refused("""

@@ -52,6 +52,6 @@ public record ApplyOptions(
         Connection connection) {
     /** Returns whether the operator can be asked: there is a terminal, and standard input is not the plan. */
     boolean canAsk(Console console) {
-        return console.asks() && !file.equals("-");
+        return console.isInteractive() && !file.equals("-");
     }
 }

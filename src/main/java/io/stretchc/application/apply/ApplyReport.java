@@ -4,9 +4,9 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
@@ -50,10 +50,10 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
                 .filter(condition -> !condition.holds(snapshot))
                 .findFirst();
         if (unmet.isPresent()) {
-            return "waits for: " + unmet.get().sentence();
+            return "waits for: " + unmet.get().describe();
         }
         if (hasPostconditions && step.action().is(WAITS)) {
-            return "waits for: " + step.after().get(0).sentence();
+            return "waits for: " + step.after().get(0).describe();
         }
         return "can be done now";
     }
@@ -64,7 +64,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         Collection<StepId> skipped = progress.skipped();
         String steps = skipped.isEmpty()
                 ? "all " + total + " steps"
-                : Messages.text("%s of %s steps, with %s skipped", total - skipped.size(), total, skipped);
+                : Messages.format("%s of %s steps, with %s skipped", total - skipped.size(), total, skipped);
         String result = violations.isEmpty()
                 ? ", and the cluster is as this plan leaves it."
                 : ". These conditions should hold at the end, but do not:";
@@ -98,9 +98,9 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
                 ? "status"
                 : "ok-to-stop "
                         + drained.stream()
-                                .map(server -> ShownWord.of(server.text()))
+                                .map(server -> DisplayedArgument.quote(server.text()))
                                 .collect(Collectors.joining(" "));
-        console.say("Next: stretchc " + command + " " + ShownWord.of(topologyFile.toString())
-                + options.connection().typed());
+        console.say("Next: stretchc " + command + " " + DisplayedArgument.quote(topologyFile.toString())
+                + options.connection().toArguments());
     }
 }

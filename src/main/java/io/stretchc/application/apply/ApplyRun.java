@@ -5,7 +5,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
-import io.stretchc.application.session.LostServers;
+import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SplitBrainPreflight;
 import io.stretchc.change.diff.TopologyComparison;
@@ -13,12 +13,12 @@ import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.LocalHost;
-import io.stretchc.platform.system.OnExit;
+import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -114,9 +114,9 @@ public final class ApplyRun {
             return ExitCode.OK;
         }
         var approval = new Approval(console, options, plan, planId, progress, user);
-        var drivers = new Drivers(console, options, plan, planId, topology, progress);
-        Driver driver = drivers.driver();
-        drivers.current(source.place().toString());
+        var drivers = new DriverFactory(console, options, plan, planId, topology, progress);
+        Driver driver = drivers.createDriver();
+        drivers.checkCompiledFilesAreCurrent(source.file().toString());
         if (!options.dryRun()) {
             approval.checkOptions(driver);
         }
@@ -124,7 +124,7 @@ public final class ApplyRun {
 
         SortedSet<String> accounts = requiredAccounts(progress);
         cluster.connectAccounts(accounts);
-        LostServers lostServers = probeLostServers(topology);
+        LostServerCheck lostServers = probeLostServers(topology);
         ClusterSnapshot snapshot = lockAndObserve(topology, cluster);
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
         Optional<String> nothingToDo = checkPlanFitsCluster(source, topology, progress, snapshot);
@@ -145,7 +145,7 @@ public final class ApplyRun {
             lostServers = probeLostServers(topology);
         }
         refuseIfLostServerResponds(lostServers, snapshot);
-        source.keep();
+        source.saveCopy();
         if (!resumesFromJournal) {
             takeRequestedBackup(topology, progress, snapshot);
         }
@@ -154,16 +154,16 @@ public final class ApplyRun {
             Optional<LocalCluster> changedLab = topology.localCluster()
                     .filter(lab -> plan.scenario().changesTopology() || !hasAllServers(lab, topology));
             if (changedLab.isPresent()) {
-                changedLab.get().beginChange(console, topology, source.place());
+                changedLab.get().beginChange(console, topology, source.file());
             }
             ExitCode code = runEngine(topology, journal, cluster, driver, consent);
             if (code == ExitCode.OK || code == ExitCode.DIFFERENT) {
                 if (changedLab.isPresent()
                         && plan.scenario().changesTopology()
                         && !plan.scenario().partial()) {
-                    changedLab.get().completeChange(console, topology, source.place());
+                    changedLab.get().completeChange(console, topology, source.file());
                 }
-                report.printNextCommand(source.place());
+                report.printNextCommand(source.file());
             }
             return code;
         } catch (LocalServerException e) {
@@ -194,14 +194,14 @@ public final class ApplyRun {
     private ClusterSnapshot lockAndObserve(LiveTopology topology, ApplyCluster cluster)
             throws ApplyFailure, QueryFault, CredentialsException {
         var splitBrain = new SplitBrainPreflight(
-                topology, options.connection().logins(console, topology.topology()), console.clock());
+                topology, options.connection().findLogins(console, topology.topology()), console.clock());
         ClusterSnapshot snapshot = cluster.look();
         if (!options.dryRun() && !options.noLock()) {
             cluster.lock();
             LOG.debug("Acquired the cluster lock");
             snapshot = cluster.look(); // the previous holder may have changed the cluster until now
         }
-        Optional<String> refusal = splitBrain.refusal(snapshot);
+        Optional<String> refusal = splitBrain.findRefusal(snapshot);
         if (refusal.isPresent()) {
             throw ApplyFailure.refused("%s", refusal.get());
         }
@@ -274,13 +274,13 @@ public final class ApplyRun {
                         .anyMatch(server -> server.name().equals(declared.name()) && server.role() == declared.role()));
     }
 
-    private LostServers probeLostServers(LiveTopology topology) throws CredentialsException {
-        return new LostServers(topology, options.connection().logins(console, topology.topology()));
+    private LostServerCheck probeLostServers(LiveTopology topology) throws CredentialsException {
+        return new LostServerCheck(topology, options.connection().findLogins(console, topology.topology()));
     }
 
     /** Refuses while a server that the plan treats as lost responds at its own address, whichever URL was given. */
-    private void refuseIfLostServerResponds(LostServers lostServers, ClusterSnapshot snapshot) throws ApplyFailure {
-        Optional<String> alive = lostServers.refusal(plan, snapshot);
+    private void refuseIfLostServerResponds(LostServerCheck lostServers, ClusterSnapshot snapshot) throws ApplyFailure {
+        Optional<String> alive = lostServers.findRefusal(plan, snapshot);
         if (alive.isPresent()) {
             throw ApplyFailure.refused("%s", alive.get());
         }
@@ -289,7 +289,8 @@ public final class ApplyRun {
     /** Returns whether an earlier run may have changed the cluster. Copying stores changes nothing. */
     private boolean mayHaveChangedCluster(Progress progress) {
         return progress.hasAnyRepair()
-                || plan.steps().stream().anyMatch(s -> s.action().copies().isEmpty() && progress.called(s.id()));
+                || plan.steps().stream()
+                        .anyMatch(s -> s.action().serversToCopy().isEmpty() && progress.called(s.id()));
     }
 
     private ExitCode runEngine(
@@ -304,7 +305,7 @@ public final class ApplyRun {
                 + (plan.steps().size() - doneSteps) + " of " + plan.steps().size() + " steps to do; journal: "
                 + journal.name);
         ExecutorService threads = Threads.pool("apply", CALL_THREADS);
-        var onExit = new OnExit(() -> handleInterrupt(journal), ExitCode.STOPPED.number());
+        var onExit = new ShutdownHook(() -> handleInterrupt(journal), ExitCode.STOPPED.number());
         try {
             var setup = new Engine.Setup(
                     plan,
@@ -381,7 +382,7 @@ public final class ApplyRun {
         if (end instanceof Engine.End.Paused paused) {
             journal.write(new Entry.Stopped(
                     console.clock().now(), paused.after(), "paused, as requested", ExitCode.STOPPED.number()));
-            console.say("paused after " + Messages.of(paused.after()) + "; run apply again to continue.");
+            console.say("paused after " + Messages.quote(paused.after()) + "; run apply again to continue.");
             return ExitCode.STOPPED;
         }
         List<String> violations = ((Engine.End.Finished) end).broken();
@@ -393,7 +394,7 @@ public final class ApplyRun {
     /** Describes this run for another one that cannot get the lock. */
     private ClusterLock.Holder lockHolder() {
         Instant now = console.clock().now();
-        String description = Messages.text(
+        String description = Messages.format(
                 "run %s of %s on %s, process %s, plan %s, started at %s",
                 run,
                 user,
@@ -417,8 +418,8 @@ public final class ApplyRun {
             throws ApplyFailure, QueryFault {
         LiveAccounts live = cluster.accounts();
         List<String> missing = accounts.stream()
-                .filter(account -> !live.reaches(account))
-                .map(live::missing)
+                .filter(account -> !live.hasCredentials(account))
+                .map(live::describeMissingCredentials)
                 .toList();
         if (!missing.isEmpty()) {
             throw ApplyFailure.refused(
@@ -429,7 +430,7 @@ public final class ApplyRun {
             try {
                 cluster.account(account);
             } catch (QueryFault e) {
-                if (snapshot.members().stream().noneMatch(s -> Observer.lacks(s, account))) {
+                if (snapshot.members().stream().noneMatch(s -> Observer.lacksAccount(s, account))) {
                     throw e;
                 }
             }

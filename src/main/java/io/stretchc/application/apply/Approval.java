@@ -1,8 +1,8 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -63,12 +63,14 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
                 attested.put(site, String.valueOf(options.reason()));
             } else {
                 requireAnswer(
-                        site.text(), Messages.text("""
+                        site.text(),
+                        Messages.format("""
                         From outside, a site that is cut off looks like one that is dead. If the servers of `%s` are not
-                        running and will not start by themselves, type the name of the site:""", site), Messages.text("""
+                        running and will not start by themselves, type the name of the site:""", site),
+                        Messages.format("""
                         Nobody has confirmed that the site `%s` is gone, and from outside a network partition looks the
                         same. If you know that it is gone, give `--attest-lost %s --reason
-                        "..."`.""", site, Messages.plain(site.text())));
+                        "..."`.""", site, Messages.sanitize(site.text())));
                 attested.put(site, askReason(site));
             }
         }
@@ -88,7 +90,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         String reason = options.reason();
         if (reason == null || reason.isBlank()) {
             reason = console.ask(
-                    Messages.text("How do you know that `%s` is down? The journal records this:", site) + " ");
+                    Messages.format("How do you know that `%s` is down? The journal records this:", site) + " ");
         }
         if (reason.isBlank()) {
             throw ApplyFailure.refused("Declaring the site `%s` lost needs a reason. Nothing was done.", site);
@@ -104,13 +106,13 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         if (options.copiesMade()) {
             return Consent.Copies.MADE_BY_OPERATOR;
         }
-        boolean isCopyPending =
-                plan.steps().stream().anyMatch(step -> !step.action().copies().isEmpty() && !progress.done(step.id()));
+        boolean isCopyPending = plan.steps().stream()
+                .anyMatch(step -> !step.action().serversToCopy().isEmpty() && !progress.done(step.id()));
         if (!isCopyPending || driver.copies()) {
             return Consent.Copies.MADE;
         }
         requireAnswer("copied", """
-                Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Messages.text("""
+                Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Messages.format("""
                 The stores of the survivors should be copied before the quorum is forced, but stretchc cannot copy
                 them here: copy them and give `--copies-made`, or go on without copies and give
                 `--no-copy-stores`."""));
@@ -135,7 +137,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
                 isReversible
                         ? "Type `yes` to approve it:"
                         : "Type the first " + MIN_ID_DIGITS + " digits of its id to approve it:",
-                Messages.text("""
+                Messages.format("""
                         The plan is not approved yet. Read it with `stretchc show`, then give `--approve
                         %s`%s.""", shortId(), isReversible ? ", or `--yes`" : ""));
     }

@@ -8,11 +8,11 @@ import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.Directories;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.BackupView;
@@ -33,13 +33,13 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
      */
     void take(String directory, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
         BackupView result;
-        try (var accounts = new LiveAccounts(connection.logins(console, topology))) {
+        try (var accounts = new LiveAccounts(connection.findLogins(console, topology))) {
             result = new BackupRun(console, directory, PARALLEL_STREAMS, CHUNK_BYTES, WINDOW_BYTES)
-                    .take(snapshot, accounts, List.of(), List.of());
+                    .backUp(snapshot, accounts, List.of(), List.of());
         } catch (BackupException | CredentialsException e) {
             throw ApplyFailure.refused("There is no backup, and nothing was done. %s", e.getMessage());
         }
-        console.err().print(result.text());
+        console.err().print(result.renderText());
         requireStreamsWithLeader(result, snapshot, directory);
     }
 
@@ -52,9 +52,9 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
             console.say("There is no backup from before this plan began, so the streams are saved as they are now.");
             take(directory, snapshot);
         } else {
-            console.say(Messages.text("""
+            console.say(Messages.format("""
                     No new backup is taken: `%s` may hold the only one from before this plan began. To check it:
-                    stretchc restore-stream %s --check""", directory, ShownWord.of(directory)));
+                    stretchc restore-stream %s --check""", directory, DisplayedArgument.quote(directory)));
         }
     }
 
@@ -64,7 +64,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
                 .filter(stream -> stream.now().leader() != null)
                 .map(StreamId::of)
                 .collect(Collectors.toSet());
-        List<String> unsaved = result.lines().stream()
+        List<String> unsaved = result.results().stream()
                 .filter(line -> line.outcome() instanceof Outcome.Failed)
                 .filter(line -> withLeader.contains(new StreamId(line.account(), line.stream())))
                 .map(line -> line.account() + "/" + line.stream())
@@ -73,7 +73,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
             throw ApplyFailure.refused("""
                     No changes were made, because %s could not be backed up; the reasons are above. Fix them and run
                     this command again. To continue with the other backups in %s, leave out
-                    `--backup-to`.""", unsaved, ShownWord.of(directory));
+                    `--backup-to`.""", unsaved, DisplayedArgument.quote(directory));
         }
     }
 }

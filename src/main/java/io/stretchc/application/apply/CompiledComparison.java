@@ -13,7 +13,7 @@ import java.util.Optional;
 record CompiledComparison(LiveTopology topology, Console console) implements PlannedEnd.Comparison {
     @Override
     public Optional<String> unlike(ServerName server, ClusterSnapshot snapshot) {
-        return RunningSettings.unlike(topology, snapshot, server, console);
+        return RunningSettings.describeDifference(topology, snapshot, server, console);
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.TagsLine;
-import io.stretchc.compiler.files.Change;
+import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -29,7 +29,7 @@ final class CompiledFiles {
      * @param file the topology file
      * @param servers the servers that get a new configuration
      */
-    static Optional<Path> outdated(Console console, String out, String file, Set<ServerName> servers) {
+    static Optional<Path> findOutdated(Console console, String out, String file, Set<ServerName> servers) {
         if (servers.isEmpty()) {
             return Optional.empty();
         }
@@ -44,7 +44,8 @@ final class CompiledFiles {
         try {
             return new OutputDirectory(root, String.valueOf(Path.of(file).getFileName()))
                     .findPartialChanges(texts).stream()
-                            .filter(c -> c.kind() == Change.Kind.CHANGE && c.matters() && !differsOnlyInTags(c))
+                            .filter(c ->
+                                    c.kind() == FileChange.Kind.CHANGE && c.affectsSettings() && !differsOnlyInTags(c))
                             .map(c -> root.resolve(c.path()))
                             .findFirst();
         } catch (OutputException e) {
@@ -53,8 +54,8 @@ final class CompiledFiles {
     }
 
     /** Plans write temporary tags into the compiled files, so other tags do not make a file outdated. */
-    private static boolean differsOnlyInTags(Change change) {
-        Optional<String> before = TagsLine.changed(change.before(), List.of());
-        return before.isPresent() && before.equals(TagsLine.changed(change.after(), List.of()));
+    private static boolean differsOnlyInTags(FileChange change) {
+        Optional<String> before = TagsLine.withTags(change.before(), List.of());
+        return before.isPresent() && before.equals(TagsLine.withTags(change.after(), List.of()));
     }
 }

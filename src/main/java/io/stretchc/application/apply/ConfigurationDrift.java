@@ -1,12 +1,12 @@
 package io.stretchc.application.apply;
 
-import static io.stretchc.recovery.plan.ObservedConfiguration.shown;
+import static io.stretchc.recovery.plan.ObservedConfiguration.formatValue;
 
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
 import java.util.ArrayList;
@@ -55,12 +55,12 @@ record ConfigurationDrift(
                 .filter(change -> !isTags(change))
                 .map(ReportedChange::of)
                 .filter(change -> !before.changes().contains(change))
-                .map(change -> Messages.text(
+                .map(change -> Messages.format(
                         "`%s` of server `%s` is now %s, and the plan expects %s",
                         change.setting(),
                         before.server(),
-                        shown(change.before()),
-                        shown(expectedValue(before, change))))
+                        formatValue(change.before()),
+                        formatValue(expectedValue(before, change))))
                 .toList();
     }
 
@@ -80,7 +80,7 @@ record ConfigurationDrift(
         return snapshot.server(before.server())
                 .map(server -> server.now().configDigest())
                 .filter(digest -> !before.digest().isEmpty() && !digest.equals(before.digest()))
-                .map(digest -> "server " + Messages.of(before.server())
+                .map(digest -> "server " + Messages.quote(before.server())
                         + " has loaded a configuration with another digest" + cause);
     }
 }

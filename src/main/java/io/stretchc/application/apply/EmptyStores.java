@@ -3,7 +3,7 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.EmptyStoreConfirmation;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
@@ -39,7 +39,7 @@ final class EmptyStores implements EmptyStoreConfirmation {
             return true;
         }
         return options.canAsk(console)
-                && console.ask(Messages.text("""
+                && console.ask(Messages.format("""
                         `%s` must start with an empty store, and stretchc cannot check that. On the host `%s`, rename `%s`
                         if it has any files. Then type `empty`:""", server.name(), server.host(), server.storeDir()) + " ")
                         .equals("empty");
@@ -68,11 +68,11 @@ final class EmptyStores implements EmptyStoreConfirmation {
 
     private String describeRefusal(Step step, Action start) {
         String remedy = findPendingStop(start)
-                .map(stop -> Messages.text("""
+                .map(stop -> Messages.format("""
                         apply with `--pause-after %s`, rename the store, then apply with `--stores-empty`""", stop.id()))
                 .orElse("check that the stores of the servers that the plan starts empty have no files, then apply"
                         + " with `--stores-empty`");
-        return Messages.text("""
+        return Messages.format("""
                 Step `%s` needs an empty store, but `lifecycle` has no `set_aside` command, so `%s` could start with
                 old data. Add that command and plan again; or %s.""", step.id(), start.server(), remedy);
     }
@@ -85,8 +85,9 @@ final class EmptyStores implements EmptyStoreConfirmation {
     private Optional<Step> findPendingStop(Action start) {
         return pending.stream()
                 .takeWhile(step -> !step.action().equals(start))
-                .filter(step -> Objects.equals(start.starts(), step.action().stops())
-                        && step.action().role() == start.role())
+                .filter(step ->
+                        Objects.equals(start.startedServer(), step.action().stoppedServer())
+                                && step.action().role() == start.role())
                 .findFirst();
     }
 }

@@ -3,10 +3,10 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.PlanFile;
-import io.stretchc.compiler.files.AppendOnly;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.compiler.files.AppendOnlyFile;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.JournalCodec;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.journal.Entry;
@@ -38,7 +38,7 @@ public final class JournalFile implements AutoCloseable {
 
     private final JournalCodec codec = new JournalCodec();
     final String name;
-    private final @Nullable AppendOnly file;
+    private final @Nullable AppendOnlyFile file;
     final Progress progress;
     private int entries;
     /** The last line, which the checksum of the next line covers. */
@@ -46,7 +46,7 @@ public final class JournalFile implements AutoCloseable {
 
     private boolean isClosed;
 
-    private JournalFile(String name, @Nullable AppendOnly file, JournalCodec.Reading.Good before) {
+    private JournalFile(String name, @Nullable AppendOnlyFile file, JournalCodec.Reading.Good before) {
         this.name = name;
         this.file = file;
         this.progress = Progress.of(before.entries());
@@ -63,7 +63,7 @@ public final class JournalFile implements AutoCloseable {
      * Archives a finished plan and its journal before a new plan is written to the same file. The new plan may have the
      * same id, because the second loss of a site looks like the first, and must not count as applied.
      */
-    public static void renew(String plan, PrintWriter notes) throws IOException {
+    public static void archiveFinishedPlan(String plan, PrintWriter notes) throws IOException {
         Path path = Path.of(defaultPath(plan));
         Optional<Progress> applied = readProgress(path).filter(p -> p.finished().isPresent());
         if (applied.isPresent()) {
@@ -71,26 +71,26 @@ public final class JournalFile implements AutoCloseable {
             if (Files.isRegularFile(Path.of(plan))) {
                 String archivedPlan = plan + "." + archiveSuffix(applied.get());
                 Files.copy(Path.of(plan), Path.of(archivedPlan), StandardCopyOption.REPLACE_EXISTING);
-                notes.println("The plan that was applied from this file is kept as `" + Messages.sentence(archivedPlan)
-                        + "`.");
+                notes.println("The plan that was applied from this file is kept as `"
+                        + Messages.sanitizeSentence(archivedPlan) + "`.");
             }
         }
     }
 
     /** Returns where a copy of the topology is kept while the plan is being applied. */
-    public static Path topologyOf(String plan) {
+    public static Path topologyCopyPath(String plan) {
         return Path.of(plan + ".topology.yaml");
     }
 
     /** Returns whether the plan in this file has begun and is not finished. */
-    public static boolean begun(String plan) throws IOException {
+    public static boolean isInProgress(String plan) throws IOException {
         return readProgress(Path.of(defaultPath(plan)))
                 .filter(p -> p.anyCalled() && p.finished().isEmpty())
                 .isPresent();
     }
 
     /** Reads the state of each step from a journal. An unusable journal ends the command. */
-    public static SortedMap<StepId, StepState> states(String name, PlanCodec.Reading.Good plan) {
+    public static SortedMap<StepId, StepState> readStepStates(String name, PlanCodec.Reading.Good plan) {
         String problem;
         try {
             JournalCodec.Reading reading = read(InputFile.path(name));
@@ -106,7 +106,7 @@ public final class JournalFile implements AutoCloseable {
         } catch (IOException e) {
             problem = "cannot be read: " + e.getMessage() + ".";
         }
-        throw new CommandExitException(ExitCode.INVALID, "the journal " + Messages.of(name) + " " + problem);
+        throw new CommandExitException(ExitCode.INVALID, "the journal " + Messages.quote(name) + " " + problem);
     }
 
     private static Optional<Progress> readProgress(Path path) throws IOException {
@@ -129,15 +129,15 @@ public final class JournalFile implements AutoCloseable {
                 JournalCodec.Reading.Good journal = Files.exists(path) ? requireValid(name, read(path)) : EMPTY_JOURNAL;
                 return new JournalFile(name, null, belongsTo(journal, plan) ? journal : EMPTY_JOURNAL);
             }
-            AppendOnly file = lock(path, name);
+            AppendOnlyFile file = lock(path, name);
             boolean opened = false;
             try {
-                JournalCodec.Reading.Good journal = requireValid(name, new JournalCodec().read(file.content()));
+                JournalCodec.Reading.Good journal = requireValid(name, new JournalCodec().read(file.readFromStart()));
                 if (!belongsTo(journal, plan)) {
                     archive(path, name, Progress.of(journal.entries()), notes);
                     file.close();
                     file = lock(path, name);
-                    journal = requireValid(name, new JournalCodec().read(file.content()));
+                    journal = requireValid(name, new JournalCodec().read(file.readFromStart()));
                 }
                 file.truncate(journal.bytes());
                 opened = true;
@@ -148,14 +148,14 @@ public final class JournalFile implements AutoCloseable {
                 }
             }
         } catch (IOException | InvalidPathException e) {
-            throw new RecorderFault("The journal " + Messages.of(name) + " cannot be used: "
-                    + Messages.sentence(String.valueOf(e.getMessage()))
+            throw new RecorderFault("The journal " + Messages.quote(name) + " cannot be used: "
+                    + Messages.sanitizeSentence(String.valueOf(e.getMessage()))
                     + "." + NOTHING_DONE);
         }
     }
 
-    private static AppendOnly lock(Path path, String name) throws IOException, ApplyFailure {
-        return AppendOnly.open(path).orElseThrow(() -> ApplyFailure.refused("""
+    private static AppendOnlyFile lock(Path path, String name) throws IOException, ApplyFailure {
+        return AppendOnlyFile.open(path).orElseThrow(() -> ApplyFailure.refused("""
                         Another apply is using the journal `%s` now. Let it finish, or end it. If it was suspended with
                         Ctrl-Z, `fg` continues it.""", name));
     }
@@ -174,13 +174,13 @@ public final class JournalFile implements AutoCloseable {
         AtomicFile.replace(path, Path.of(archivedName));
         if (progress.finished().isEmpty()) {
             notes.println("An earlier plan with this file name was not applied to its end. Its journal is now `"
-                    + Messages.sentence(archivedName) + "`.");
+                    + Messages.sanitizeSentence(archivedName) + "`.");
         }
     }
 
     /** Returns the suffix of an archived file: when its plan was applied, and the plan's id. */
     private static String archiveSuffix(Progress progress) {
-        return progress.opened().map(o -> PlanFile.dated(o.at(), o.plan())).orElseThrow();
+        return progress.opened().map(o -> PlanFile.runName(o.at(), o.plan())).orElseThrow();
     }
 
     private static JournalCodec.Reading read(Path path) throws IOException {
@@ -192,7 +192,7 @@ public final class JournalFile implements AutoCloseable {
     private static JournalCodec.Reading.Good requireValid(String name, JournalCodec.Reading reading)
             throws ApplyFailure {
         if (reading instanceof JournalCodec.Reading.Bad bad) {
-            throw ApplyFailure.invalid("The journal `%s` cannot be used. %s %s", name, bad.reason(), bad.wayOut());
+            throw ApplyFailure.invalid("The journal `%s` cannot be used. %s %s", name, bad.reason(), bad.remedy());
         }
         return (JournalCodec.Reading.Good) reading;
     }
@@ -214,8 +214,8 @@ public final class JournalFile implements AutoCloseable {
             entries++;
             lastLine = line;
         } catch (IOException e) {
-            throw new RecorderFault("The journal " + Messages.of(name) + " cannot be written: "
-                    + Messages.sentence(String.valueOf(e.getMessage())) + ".");
+            throw new RecorderFault("The journal " + Messages.quote(name) + " cannot be written: "
+                    + Messages.sanitizeSentence(String.valueOf(e.getMessage())) + ".");
         }
         if (entry.step() == null && !(entry instanceof Entry.Finished)) {
             progress.add(entry); // the engine adds what it writes itself
@@ -250,7 +250,7 @@ public final class JournalFile implements AutoCloseable {
                 file.close();
             }
         } catch (IOException e) {
-            throw new RecorderFault("The journal " + Messages.of(name) + " cannot be closed.");
+            throw new RecorderFault("The journal " + Messages.quote(name) + " cannot be closed.");
         }
     }
 }

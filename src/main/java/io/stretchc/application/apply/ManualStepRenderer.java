@@ -1,12 +1,12 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.nats.Contexts;
+import io.stretchc.nats.ContextStore;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -32,9 +32,9 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
 
     String render(Step step) {
         Path helmValues = Path.of(options.out(), cluster.directory(), "helm");
-        String instructions = fillPlaceholders(step.byHand().expect());
+        String instructions = fillPlaceholders(step.byHand().instructions());
         if (installsCompiledFileUnchanged(step.action()) && Files.isDirectory(helmValues)) {
-            return "for pods, `helm upgrade` with the values in " + Messages.of(helmValues) + "; otherwise "
+            return "for pods, `helm upgrade` with the values in " + Messages.quote(helmValues) + "; otherwise "
                     + instructions;
         }
         return instructions;
@@ -44,8 +44,8 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
     private boolean installsCompiledFileUnchanged(Action action) {
         if (action instanceof ConfigureServer configure) {
             return cluster.all()
-                    .anyMatch(server ->
-                            server.name().equals(configure.server()) && Tag.same(configure.tags(), server.tags()));
+                    .anyMatch(server -> server.name().equals(configure.server())
+                            && Tag.areEquivalent(configure.tags(), server.tags()));
         }
         return action instanceof StartServer;
     }
@@ -60,7 +60,7 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
         return contextOption.replaceAll(Matcher.quoteReplacement(credentials.arguments()))
                 + credentials
                         .passwordVariable()
-                        .map(name -> ". The command takes the password from the variable " + Messages.of(name))
+                        .map(name -> ". The command takes the password from the variable " + Messages.quote(name))
                         .orElse("");
     }
 
@@ -78,14 +78,15 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
         }
         Path compiled = Path.of(options.out(), cluster.directory(), "contexts", contextName + ".json");
         if (isContextInstalled(contextName) || !Files.exists(compiled)) {
-            return new CliCredentials(" --context=" + ShownWord.of(contextName), Optional.empty());
+            return new CliCredentials(" --context=" + DisplayedArgument.quote(contextName), Optional.empty());
         }
-        return new CliCredentials(" --context=" + ShownWord.of(compiled.toString()), findPasswordVariable(contextName));
+        return new CliCredentials(
+                " --context=" + DisplayedArgument.quote(compiled.toString()), findPasswordVariable(contextName));
     }
 
     private boolean isContextInstalled(String name) {
         try {
-            new Contexts(console.environment()).load(name);
+            new ContextStore(console.environment()).load(name);
             return true;
         } catch (CredentialsException e) {
             return false;

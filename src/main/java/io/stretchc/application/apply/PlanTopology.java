@@ -3,7 +3,7 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.plan.Plan;
@@ -76,7 +76,9 @@ final class PlanTopology {
                 """
                 The topology `%s` is not the one that the plan was made from: it has changed since then%s. Name the right
                 topology with `--topology`, or make the plan again%s""",
-                candidates.get(0), isOtherCluster ? ", or it describes another cluster" : "", again(candidates.get(0)));
+                candidates.get(0),
+                isOtherCluster ? ", or it describes another cluster" : "",
+                replanAdvice(candidates.get(0)));
     }
 
     /** Adds the derived standby servers of the plan, and gives them configurations; a lab compiles its own. */
@@ -102,7 +104,7 @@ final class PlanTopology {
     }
 
     /** Returns the command that creates the plan again, as the end of a sentence. */
-    String again(Path topology) {
+    String replanAdvice(Path topology) {
         var arguments = new ArrayList<>(plan.scenario().words());
         Technique technique = plan.strategy().technique();
         if (technique != null && technique != Technique.bestOn(plan.version())) {
@@ -114,9 +116,9 @@ final class PlanTopology {
         arguments.add(topology.toString());
         return optionsToRepeat()
                 + ":\n  stretchc plan "
-                + arguments.stream().map(ShownWord::of).collect(Collectors.joining(" "))
-                + options.connection().typed()
-                + (options.file().equals("-") ? "" : " -o " + ShownWord.of(options.file()));
+                + arguments.stream().map(DisplayedArgument::quote).collect(Collectors.joining(" "))
+                + options.connection().toArguments()
+                + (options.file().equals("-") ? "" : " -o " + DisplayedArgument.quote(options.file()));
     }
 
     /** Reminds the operator of the options that the plan does not record. */
@@ -128,7 +130,7 @@ final class PlanTopology {
     }
 
     /** The file in which the topology was found. */
-    Path place() {
+    Path file() {
         return Objects.requireNonNull(foundFile);
     }
 
@@ -136,7 +138,7 @@ final class PlanTopology {
      * Saves a copy of the topology beside the plan, since {@code status} may advise changing it before the plan is
      * complete.
      */
-    void keep() {
+    void saveCopy() {
         Path file = foundFile;
         Path copy = savedCopy();
         if (file == null || options.file().equals("-") || (isResumed && Files.isRegularFile(copy))) {
@@ -151,7 +153,7 @@ final class PlanTopology {
     }
 
     private Path savedCopy() {
-        return JournalFile.topologyOf(options.file());
+        return JournalFile.topologyCopyPath(options.file());
     }
 
     private List<Path> candidateFiles() throws CredentialsException {
@@ -169,7 +171,7 @@ final class PlanTopology {
         if (plan.topology().file().equals("-")) {
             return List.of();
         }
-        var files = new ArrayList<>(PlanFile.topologies(plan, options.file()));
+        var files = new ArrayList<>(PlanFile.topologyCandidates(plan, options.file()));
         options.connection().findDefaultLocalCluster(console).ifPresent(lab -> files.add(lab.topologyFile()));
         return files.stream().filter(Files::isRegularFile).distinct().toList();
     }

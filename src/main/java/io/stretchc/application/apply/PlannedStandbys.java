@@ -35,7 +35,7 @@ final class PlannedStandbys {
 
     /** Writes their configurations beside the compiled ones, as {@code stretchc arbiter} does. */
     static void writeConfigurations(ClusterModel cluster, Path out, Console console) throws ApplyFailure {
-        for (ConfigFile file : new ConfigCompiler(Resources.templates()).servers(cluster, ServerModel::derived)) {
+        for (ConfigFile file : new ConfigCompiler(Resources.templates()).servers(cluster, ServerModel::isDerived)) {
             Path path = out.resolve(file.path());
             if (!Files.isDirectory(out.resolve(cluster.directory()))) {
                 return; // nothing was compiled here; the driver reports the missing files

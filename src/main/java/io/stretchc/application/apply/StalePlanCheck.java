@@ -1,15 +1,15 @@
 package io.stretchc.application.apply;
 
-import static io.stretchc.recovery.steps.Trait.CONFIGURES;
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
+import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
@@ -49,7 +49,7 @@ record StalePlanCheck(
                 .toList();
         if (!pending.isEmpty()) {
             Map<ServerName, LiveMatch> matches = LiveMatch.of(
-                    comparison, snapshot, topology.adopting(snapshot).topology());
+                    comparison, snapshot, topology.withCurrentNames(snapshot).topology());
             refuseIfChanged(
                     new ConfigurationDrift(snapshot, matches, configuredServers(observed)).findChanges(pending));
         }
@@ -59,7 +59,7 @@ record StalePlanCheck(
     private Set<ServerName> configuredServers(Progress progress) {
         return plan.steps().stream()
                 .filter(step ->
-                        step.action().is(CONFIGURES) && (progress.called(step.id()) || progress.done(step.id())))
+                        step.action().is(CONFIGURES_SERVER) && (progress.called(step.id()) || progress.done(step.id())))
                 .flatMap(step -> Stream.ofNullable(step.action().server()))
                 .collect(Collectors.toSet());
     }
@@ -78,7 +78,7 @@ record StalePlanCheck(
             var text = new StringBuilder(
                     "The plan does not fit the present state of the cluster." + describeUnreachableServers());
             for (Refusal reason : refused.reasons()) {
-                text.append("\n  ").append(reason.sentence()).append(' ').append(reason.wayOut());
+                text.append("\n  ").append(reason.problem()).append(' ').append(reason.remedy());
             }
             throw ApplyFailure.refused("%s", text);
         }
@@ -118,19 +118,19 @@ record StalePlanCheck(
                 describeUnreachableServers(),
                 String.join("; ", changes.stream().limit(MAX_LISTED_CHANGES).toList()),
                 unlisted > 0 ? "; and " + unlisted + " more" : "",
-                source.again(source.place()));
+                source.replanAdvice(source.file()));
     }
 
     /** Names the unreachable servers that the plan relies on, which are the most frequent cause of a stale plan. */
     private String describeUnreachableServers() {
         List<ServerName> servers = plan.steps().stream()
-                .filter(step -> step.action().is(COUNTS_SERVERS))
+                .filter(step -> step.action().is(CHECKS_REACHABILITY))
                 .flatMap(step -> step.after().stream())
-                .flatMap(condition -> condition.answering().stream())
+                .flatMap(condition -> condition.reachableServers().stream())
                 .filter(server -> snapshot.server(server).isEmpty())
                 .distinct()
                 .toList();
-        return servers.isEmpty() ? "" : " " + Messages.text("""
+        return servers.isEmpty() ? "" : " " + Messages.format("""
                 It relies on %s, but there is no answer from [it: apply again when it answers|them: apply again when
                 they answer].""", servers);
     }

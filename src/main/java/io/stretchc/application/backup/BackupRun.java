@@ -12,12 +12,12 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import io.stretchc.render.BackupView;
-import io.stretchc.render.BackupView.Line;
+import io.stretchc.render.BackupView.StreamResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,19 +34,20 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
     private static final Duration CHUNK_TIMEOUT = Duration.ofSeconds(20);
 
     /** Backs up the streams with the given accounts and names. An empty list selects all. */
-    public BackupView take(
+    public BackupView backUp(
             ClusterSnapshot snapshot, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
             throws QueryFault, BackupException {
         List<StreamState> selected = select(snapshot, onlyAccounts, onlyStreams);
         for (Gap gap : snapshot.gaps()) {
-            console.say("  not seen: " + Messages.plain(gap.subject()) + ": " + Messages.sentence(gap.reason()));
+            console.say(
+                    "  not seen: " + Messages.sanitize(gap.subject()) + ": " + Messages.sanitizeSentence(gap.reason()));
         }
-        var lines = new ArrayList<Line>();
+        var lines = new ArrayList<StreamResult>();
         var possible = new ArrayList<StreamState>();
         for (StreamState stream : selected) {
             Optional<String> obstacle = whyNotPossible(stream, accounts, snapshot);
             if (obstacle.isPresent()) {
-                lines.add(new Line(stream.account(), stream.name(), new Outcome.Failed(obstacle.get())));
+                lines.add(new StreamResult(stream.account(), stream.name(), new Outcome.Failed(obstacle.get())));
             } else {
                 possible.add(stream);
             }
@@ -64,13 +65,13 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
                 .toList();
         for (String name : onlyStreams) {
             if (selected.stream().noneMatch(stream -> stream.name().equals(name))) {
-                throw new BackupException("The cluster has no stream " + Messages.of(name)
-                        + (onlyAccounts.isEmpty() ? "" : " in " + Messages.all(onlyAccounts)) + ".");
+                throw new BackupException("The cluster has no stream " + Messages.quote(name)
+                        + (onlyAccounts.isEmpty() ? "" : " in " + Messages.quoteAll(onlyAccounts)) + ".");
             }
         }
         for (String name : onlyAccounts) {
             if (selected.stream().noneMatch(stream -> stream.account().equals(name))) {
-                throw new BackupException("The cluster has no streams in an account " + Messages.of(name) + ".");
+                throw new BackupException("The cluster has no streams in an account " + Messages.quote(name) + ".");
             }
         }
         return selected;
@@ -78,8 +79,8 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
 
     private static Optional<String> whyNotPossible(
             StreamState stream, LiveAccounts accounts, ClusterSnapshot snapshot) {
-        if (!accounts.reaches(stream.account())) {
-            return Optional.of(accounts.missing(stream.account()));
+        if (!accounts.hasCredentials(stream.account())) {
+            return Optional.of(accounts.describeMissingCredentials(stream.account()));
         }
         if (stream.now().leader() == null) {
             return Optional.of("it has no leader");
@@ -101,15 +102,16 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
                 .orElse(ServerFact.SUPPORTED.since());
     }
 
-    private List<Line> backUpInParallel(List<StreamState> streams, LiveAccounts accounts, ClusterSnapshot snapshot)
+    private List<StreamResult> backUpInParallel(
+            List<StreamState> streams, LiveAccounts accounts, ClusterSnapshot snapshot)
             throws QueryFault, BackupException {
         long totalBytes = streams.stream().mapToLong(StreamState::bytes).sum();
         try (var directory = BackupDirectory.open(outputDirectory)) {
-            var progress =
-                    new TransferProgress(console, "backing up " + Messages.count(streams.size(), "stream"), totalBytes);
+            var progress = new TransferProgress(
+                    console, "backing up " + Messages.formatCount(streams.size(), "stream"), totalBytes);
             var settings = new StreamBackups.Settings(chunkBytes, windowBytes, CHUNK_TIMEOUT);
             var backups = new StreamBackups(directory, accounts, console.clock()::now, settings);
-            var tasks = new ArrayList<Callable<Line>>();
+            var tasks = new ArrayList<Callable<StreamResult>>();
             for (StreamState stream : streams) {
                 var target = new Target(
                         stream.account(),
@@ -117,9 +119,10 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
                         snapshot.cluster(),
                         leaderVersion(stream, snapshot),
                         stream.consumers());
-                tasks.add(() -> new Line(stream.account(), stream.name(), backups.take(target, progress::addBytes)));
+                tasks.add(() ->
+                        new StreamResult(stream.account(), stream.name(), backups.backUp(target, progress::addBytes)));
             }
-            return Threads.together("backup", parallel, tasks, Exception.class, InterruptedException::new);
+            return Threads.runAll("backup", parallel, tasks, Exception.class, InterruptedException::new);
         } catch (QueryFault | BackupException | RuntimeException e) {
             throw e;
         } catch (InterruptedException e) {

@@ -2,8 +2,8 @@ package io.stretchc.application.backup;
 
 import io.stretchc.backups.codec.StoredConfig;
 import io.stretchc.backups.store.BackupException;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,23 +35,23 @@ record CopiedStream(Path directory, String account, String name) {
                     .sorted(Comparator.comparing(CopiedStream::account).thenComparing(CopiedStream::name))
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new BackupException("The copy in " + Messages.of(storeCopy) + " cannot be read.");
+            throw new BackupException("The copy in " + Messages.quote(storeCopy) + " cannot be read.");
         }
         List<CopiedStream> matches = all.stream()
                 .filter(s -> s.name.equals(name) && (account == null || s.account.equals(account)))
                 .toList();
         if (matches.size() > 1) {
             throw new BackupException(
-                    Messages.text("""
+                    Messages.format("""
                     Several streams below `%s` are called `%s`, in %s. Name the account with `--account`, or the
                     directory of one server.""", storeCopy, name, distinctNames(matches, CopiedStream::account)));
         }
         if (matches.isEmpty()) {
             String hint = all.isEmpty()
                     ? ". Name the store of a server: the directory that contains `jetstream`."
-                    : Messages.text(", but there are %s.", distinctNames(all, CopiedStream::name));
+                    : Messages.format(", but there are %s.", distinctNames(all, CopiedStream::name));
             throw new BackupException(
-                    "There is no stream " + Messages.of(name) + " below " + Messages.of(storeCopy) + hint);
+                    "There is no stream " + Messages.quote(name) + " below " + Messages.quote(storeCopy) + hint);
         }
         if (Files.exists(matches.get(0).directory.resolve("meta.key"))) {
             throw new BackupException(
@@ -83,9 +83,9 @@ record CopiedStream(Path directory, String account, String name) {
         try {
             return StoredConfig.read(Files.readString(file))
                     .orElseThrow(
-                            () -> new BackupException(Messages.of(file) + " is not the configuration of a stream."));
+                            () -> new BackupException(Messages.quote(file) + " is not the configuration of a stream."));
         } catch (IOException e) {
-            throw new BackupException(Messages.of(file) + " cannot be read.");
+            throw new BackupException(Messages.quote(file) + " cannot be read.");
         }
     }
 

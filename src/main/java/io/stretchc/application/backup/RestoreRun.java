@@ -18,11 +18,11 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JnatsQuery;
-import io.stretchc.nats.Logins;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import io.stretchc.render.BackupView;
@@ -70,7 +70,7 @@ public record RestoreRun(
     private static final String INVALID_STREAM_NAME = ".*[.*>\\s/\\\\\\p{Cntrl}].*";
 
     /** A verified backup, and the account into which it is restored. */
-    private record PendingRestore(String account, StoredBackup.Whole backup) {
+    private record PendingRestore(String account, StoredBackup.Verified backup) {
         String stream() {
             return backup.file().stream();
         }
@@ -86,11 +86,11 @@ public record RestoreRun(
     }
 
     public ExitCode run() throws QueryFault, CredentialsException, BackupException {
-        List<BackupSearch.Found> candidates = selectBackups();
-        Logins credentials = checkOnly ? null : connection.logins(console, topology);
+        List<BackupSearch.Candidate> candidates = selectBackups();
+        ClusterConnectionSettings credentials = checkOnly ? null : connection.findLogins(console, topology);
         var restores = new ArrayList<PendingRestore>();
         boolean anyDamaged = false;
-        for (BackupSearch.Found candidate : candidates) {
+        for (BackupSearch.Candidate candidate : candidates) {
             try {
                 restores.add(verifyBackup(candidate, credentials));
             } catch (BackupException e) {
@@ -119,15 +119,15 @@ public record RestoreRun(
         }
     }
 
-    private PendingRestore verifyBackup(BackupSearch.Found candidate, @Nullable Logins credentials)
-            throws BackupException {
-        if (!candidate.fault().isEmpty()) {
-            throw new BackupException(candidate.fault());
+    private PendingRestore verifyBackup(
+            BackupSearch.Candidate candidate, @Nullable ClusterConnectionSettings credentials) throws BackupException {
+        if (!candidate.problem().isEmpty()) {
+            throw new BackupException(candidate.problem());
         }
-        StoredBackup.Whole verified = candidate.backup().check();
+        StoredBackup.Verified verified = candidate.backup().verify();
         String name = verified.file().stream();
         if (name.isEmpty() || name.matches(INVALID_STREAM_NAME)) {
-            throw new BackupException(Messages.text("""
+            throw new BackupException(Messages.format("""
                     The backup in `%s` is of a stream `%s`, and nats-server accepts no stream of that
                     name.""", candidate.backup().directory(), name));
         }
@@ -141,12 +141,12 @@ public record RestoreRun(
         }
     }
 
-    private List<BackupSearch.Found> selectBackups() throws BackupException {
-        List<BackupSearch.Found> all = BackupSearch.below(directory);
-        List<BackupSearch.Found> selected =
+    private List<BackupSearch.Candidate> selectBackups() throws BackupException {
+        List<BackupSearch.Candidate> all = BackupSearch.findBelow(directory);
+        List<BackupSearch.Candidate> selected =
                 all.stream().filter(this::isSelected).toList();
         if (selected.isEmpty()) {
-            throw new BackupException("There is no matching backup below " + Messages.of(directory)
+            throw new BackupException("There is no matching backup below " + Messages.quote(directory)
                     + (all.isEmpty() ? "" : ", but there are other backups") + ".");
         }
         return selected;
@@ -155,9 +155,9 @@ public record RestoreRun(
     /**
      * An unreadable backup is selected so that it is reported. Without a manifest, any account may be the right one.
      */
-    private boolean isSelected(BackupSearch.Found candidate) {
+    private boolean isSelected(BackupSearch.Candidate candidate) {
         boolean streamMatches =
-                streams.isEmpty() || !candidate.fault().isEmpty() || streams.contains(candidate.stream());
+                streams.isEmpty() || !candidate.problem().isEmpty() || streams.contains(candidate.stream());
         boolean accountKnown = candidate.hasManifest() && !candidate.account().isEmpty();
         return streamMatches
                 && (account == null || !accountKnown || candidate.account().equals(account));
@@ -167,7 +167,8 @@ public record RestoreRun(
      * Returns the account of {@code --account}, or else that of the manifest, or else that of the parent directory if
      * there are credentials for it, or else the only account with credentials.
      */
-    private String targetAccount(BackupSearch.Found candidate, @Nullable Logins credentials) throws BackupException {
+    private String targetAccount(BackupSearch.Candidate candidate, @Nullable ClusterConnectionSettings credentials)
+            throws BackupException {
         if (account != null) {
             return account;
         }
@@ -180,7 +181,7 @@ public record RestoreRun(
         if (known.size() == 1) {
             return known.first();
         }
-        throw new BackupException(Messages.text("""
+        throw new BackupException(Messages.format("""
                 The backup in `%s` does not say which account it belongs to; name the account with
                 `--account`.""", candidate.backup().directory()));
     }
@@ -190,7 +191,7 @@ public record RestoreRun(
         for (PendingRestore pending : restores) {
             PendingRestore other = byStream.put(pending.streamId(), pending);
             if (other != null) {
-                throw new BackupException(Messages.text(
+                throw new BackupException(Messages.format(
                         """
                         There are two backups of the stream `%s`, in `%s` and `%s`. Name the directory of one of
                         them.""",
@@ -214,12 +215,12 @@ public record RestoreRun(
                         .forEach(name -> existingStreams.add(new StreamId(pending.account(), name)));
             }
             if (existingStreams.contains(pending.streamId())) {
-                refusals.add(Messages.text("""
+                refusals.add(Messages.format("""
                         The stream `%s` of `%s` exists already. Delete it first if you want to replace
                         it.""", pending.stream(), pending.account()));
             }
             Optional.ofNullable(version)
-                    .flatMap(v -> pending.backup().refusal(v))
+                    .flatMap(v -> pending.backup().whyNotRestorable(v))
                     .ifPresent(refusals::add);
         }
         refusals.forEach(refusal -> console.say("refused: " + refusal));
@@ -250,7 +251,7 @@ public record RestoreRun(
             for (PendingRestore pending : inAccount) {
                 for (StreamInspector.StreamSources sourcing : allStreams) {
                     if (sourcing.sources().contains(pending.stream())) {
-                        console.say(Messages.text("""
+                        console.say(Messages.format("""
                             note: the stream `%s` has `%s` as its source, and on nats-server %s it takes every restored
                             message of it once more.""", sourcing.stream(), pending.stream(), version));
                     }
@@ -267,10 +268,11 @@ public record RestoreRun(
     }
 
     private void restore(PendingRestore pending, Accounts accounts, ReplicaStores stores) throws QueryFault {
-        String streamTitle = "the stream " + Messages.of(pending.stream()) + " of " + Messages.of(pending.account());
+        String streamTitle =
+                "the stream " + Messages.quote(pending.stream()) + " of " + Messages.quote(pending.account());
         try {
             long size = Files.size(pending.backup().archive());
-            var progress = new TransferProgress(console, "restoring " + Messages.plain(pending.stream()), size);
+            var progress = new TransferProgress(console, "restoring " + Messages.sanitize(pending.stream()), size);
             pending.backup().restore(accounts.transfer(pending.account()), tags, replicas, progress::addBytes);
         } catch (TransferException e) {
             boolean exists = e.hasError(ErrorCode.RESTORE_NAME_IN_USE);
@@ -295,14 +297,15 @@ public record RestoreRun(
         recreateConsumers(missingConsumers, accounts.query(pending.account()), streamTitle);
         missingConsumers
                 .remarks()
-                .forEach(remark -> console.say(
-                        Messages.plain(pending.account()) + "/" + Messages.plain(pending.stream()) + ": " + remark));
+                .forEach(remark -> console.say(Messages.sanitize(pending.account()) + "/"
+                        + Messages.sanitize(pending.stream()) + ": " + remark));
         int consumers = pending.consumerCount();
-        console.println(Messages.plain(pending.account()) + " " + Messages.plain(pending.stream()) + ": "
-                + Messages.count(info.state().messages(), "message")
-                + ", last sequence " + info.state().lastSequence() + ", " + Messages.count(consumers, "consumer") + ", "
-                + Messages.count(info.replicas(), "replica")
-                + (info.leader().isEmpty() ? "" : ", led by " + Messages.plain(info.leader())));
+        console.println(Messages.sanitize(pending.account()) + " " + Messages.sanitize(pending.stream()) + ": "
+                + Messages.formatCount(info.state().messages(), "message")
+                + ", last sequence " + info.state().lastSequence() + ", " + Messages.formatCount(consumers, "consumer")
+                + ", "
+                + Messages.formatCount(info.replicas(), "replica")
+                + (info.leader().isEmpty() ? "" : ", led by " + Messages.sanitize(info.leader())));
     }
 
     /** Creates the consumers that the archive lacks. Right after a restore, the first attempts may fail. */
@@ -312,17 +315,18 @@ public record RestoreRun(
             return;
         }
         long deadline = console.clock().nanos() + CONSUMER_TIMEOUT.toNanos();
-        Optional<String> failure = missingConsumers.create(account);
+        Optional<String> failure = missingConsumers.createMissing(account);
         while (failure.isPresent() && console.clock().nanos() < deadline) {
             console.pause(CONSUMER_RETRY_INTERVAL);
-            failure = missingConsumers.create(account);
+            failure = missingConsumers.createMissing(account);
         }
         if (failure.isPresent()) {
             Path manifest = missingConsumers.backup().directory().resolve(StoredBackup.MANIFEST);
             throw new CommandExitException(
-                    ExitCode.STOPPED, Messages.text("""
+                    ExitCode.STOPPED,
+                    Messages.format("""
                     %s was restored without some of its consumers: %s. Their settings and positions are in %s; create
-                    them with `nats consumer add`.""", stream, failure.get(), Messages.shown(manifest.toString())));
+                    them with `nats consumer add`.""", stream, failure.get(), Messages.escapeControls(manifest.toString())));
         }
     }
 
@@ -364,7 +368,7 @@ public record RestoreRun(
         }
         List<Long> lastSequences = stores.lastSequences(pending.account(), pending.stream());
         if (lastSequences.isEmpty()) {
-            console.say(Messages.text("""
+            console.say(Messages.format("""
                     Not checked: whether each replica of `%s` has its messages yet. No server reported the stream to
                     this user; that needs the system account.""", pending.account() + "/" + pending.stream()));
             return true;
@@ -377,14 +381,18 @@ public record RestoreRun(
 
     private static String describeVerified(PendingRestore pending) {
         BackupManifest.State savedState = pending.backup().file().counts();
-        return (pending.account().isEmpty() ? "" : Messages.plain(pending.account()) + " ")
-                + Messages.plain(pending.stream())
+        return (pending.account().isEmpty() ? "" : Messages.sanitize(pending.account()) + " ")
+                + Messages.sanitize(pending.stream())
                 + ": complete, "
-                + Messages.count(savedState.messages(), "message") + ", last sequence " + savedState.lastSequence()
+                + Messages.formatCount(savedState.messages(), "message") + ", last sequence "
+                + savedState.lastSequence()
                 + ", "
-                + Messages.count(pending.consumerCount(), "consumer")
+                + Messages.formatCount(pending.consumerCount(), "consumer")
                 + ", "
                 + ByteSizes.format(savedState.bytes())
-                + pending.backup().manifest().map(BackupView::consumerCaveat).orElse("");
+                + pending.backup()
+                        .manifest()
+                        .map(BackupView::describeMissingConsumers)
+                        .orElse("");
     }
 }

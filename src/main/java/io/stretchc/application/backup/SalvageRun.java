@@ -18,12 +18,12 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.status.ShownWord;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ public record SalvageRun(
                 AtomicFile.delete(workDirectory);
             }
         } catch (IOException e) {
-            throw new BackupException("The messages cannot be copied to " + Messages.of(outputDirectory)
+            throw new BackupException("The messages cannot be copied to " + Messages.quote(outputDirectory)
                     + "; it needs room for two copies of the stream.");
         }
     }
@@ -82,7 +82,7 @@ public record SalvageRun(
             return new BinaryFinder(console.environment(), console.err()::println, console.clock()::now)
                     .fetch(WantedVersion.exactly(version));
         } catch (BinaryException e) {
-            throw new BackupException(e.line());
+            throw new BackupException(e.oneLine());
         }
     }
 
@@ -99,7 +99,7 @@ public record SalvageRun(
         copied.copyMessagesInto(server.store());
     }
 
-    private ExitCode backUp(CopiedStream copied, Login credentials, BackupDirectory backups)
+    private ExitCode backUp(CopiedStream copied, ConnectionSettings credentials, BackupDirectory backups)
             throws QueryFault, BackupException {
         try (var account = accounts(copied, credentials)) {
             ClusterQuery query = account.query(copied.account());
@@ -115,7 +115,7 @@ public record SalvageRun(
             }
             long messages = messageCount(inspector, copied.name());
             if (messages == 0) {
-                console.println("The store has no message of " + Messages.of(copied.name())
+                console.println("The store has no message of " + Messages.quote(copied.name())
                         + (afterSequence > 0 ? " after sequence " + afterSequence : "") + ".");
                 return ExitCode.OK;
             }
@@ -125,20 +125,21 @@ public record SalvageRun(
                 copyToNewStream(copied, name, messages, query, inspector);
             }
             Outcome outcome = new StreamBackups(backups, account, console.clock()::now, TRANSFER_SETTINGS)
-                    .take(new StreamBackups.Target(copied.account(), name, "", version, List.of()), bytes -> {});
+                    .backUp(new StreamBackups.Target(copied.account(), name, "", version, List.of()), bytes -> {});
             if (outcome instanceof Outcome.Failed failed) {
-                return console.end(ExitCode.STOPPED, Messages.of(name) + " was not saved: " + failed.why() + ".");
+                return console.fail(
+                        ExitCode.STOPPED, Messages.quote(name) + " was not saved: " + failed.reason() + ".");
             }
             long savedMessages = messageCount(inspector, name);
-            console.println(Messages.plain(copied.account()) + " " + Messages.plain(name) + ": "
-                    + Messages.count(savedMessages, "message") + " saved in " + outputDirectory);
+            console.println(Messages.sanitize(copied.account()) + " " + Messages.sanitize(name) + ": "
+                    + Messages.formatCount(savedMessages, "message") + " saved in " + outputDirectory);
             console.err()
                     .println("Bring " + (savedMessages == 1 ? "it" : "them")
                             + " into a cluster with: stretchc restore-stream "
-                            + ShownWord.of(outputDirectory) + " --replicas "
+                            + DisplayedArgument.quote(outputDirectory) + " --replicas "
                             + copied.readConfig().replicas() + " --topology TOPOLOGY");
             if (savedMessages < messages) {
-                console.say(Messages.text("""
+                console.say(Messages.format("""
                         note: %s of %s messages were left out, since nats-server takes each message id once. Without `--as`,
                         all of them are saved.""", messages - savedMessages, messages));
             }
@@ -178,18 +179,19 @@ public record SalvageRun(
         return inspector.info(stream).map(info -> info.state().messages()).orElse(0L);
     }
 
-    private static LiveAccounts accounts(CopiedStream copied, Login credentials) {
-        return new LiveAccounts(
-                new Logins(credentials, new TreeMap<>(Map.of(copied.account(), credentials)), "salvage"));
+    private static LiveAccounts accounts(CopiedStream copied, ConnectionSettings credentials) {
+        return new LiveAccounts(new ClusterConnectionSettings(
+                credentials, new TreeMap<>(Map.of(copied.account(), credentials)), "salvage"));
     }
 
     private static void request(ClusterQuery query, String api, String payload) throws QueryFault, BackupException {
-        Reply reply = query.ask(Login.JETSTREAM + "." + api, payload, REQUEST_TIMEOUT);
+        Reply reply = query.ask(ConnectionSettings.DEFAULT_API_PREFIX + "." + api, payload, REQUEST_TIMEOUT);
         Optional<String> error = reply instanceof Reply.Answer
                 ? reply.error().map(JetStreamApiError::text)
                 : Optional.of("there is no answer");
         if (error.isPresent()) {
-            throw new BackupException("nats-server refused `" + api + "`: " + Messages.sentence(error.get()) + ".");
+            throw new BackupException(
+                    "nats-server refused `" + api + "`: " + Messages.sanitizeSentence(error.get()) + ".");
         }
     }
 }

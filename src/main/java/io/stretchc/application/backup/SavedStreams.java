@@ -17,14 +17,14 @@ public record SavedStreams(SortedMap<StreamId, NewestBackup> newest) {
     /** Finds the backups below a directory, without reading their archives. */
     public static SavedStreams below(String directory) throws BackupException {
         var newest = new TreeMap<StreamId, NewestBackup>();
-        for (BackupSearch.Found found : BackupSearch.below(directory)) {
-            if (found.fault().isEmpty()) {
+        for (BackupSearch.Candidate found : BackupSearch.findBelow(directory)) {
+            if (found.problem().isEmpty()) {
                 BackupManifest manifest = found.backup().manifest().orElse(null);
                 BackupManifest.State state =
                         manifest == null ? found.backup().file().counts() : manifest.state();
                 newest.merge(
                         new StreamId(found.account(), found.stream()),
-                        new NewestBackup(found.made(), state.lastSequence()),
+                        new NewestBackup(found.createdAt(), state.lastSequence()),
                         (a, b) -> a.createdAt().isAfter(b.createdAt()) ? a : b);
             }
         }
@@ -35,13 +35,13 @@ public record SavedStreams(SortedMap<StreamId, NewestBackup> newest) {
      * Returns, for each stream with file storage, the time up to which its messages are backed up; the epoch if it has
      * no backup. A stream without new messages is backed up until now, because {@code backup} does not save it again.
      */
-    public SortedMap<StreamId, Instant> upTo(ClusterSnapshot snapshot, Instant now) {
+    public SortedMap<StreamId, Instant> savedUntil(ClusterSnapshot snapshot, Instant now) {
         var times = new TreeMap<StreamId, Instant>();
         for (StreamState stream : snapshot.streams()) {
             if (stream.config().isFileStorage()) {
                 StreamId id = StreamId.of(stream);
                 NewestBackup saved = newest.getOrDefault(id, new NewestBackup(Instant.EPOCH, -1));
-                long lastSequence = stream.most(StreamState.Copy::lastSequence);
+                long lastSequence = stream.maxOverReplicas(StreamState.Replica::lastSequence);
                 times.put(id, saved.lastSequence() == lastSequence ? now : saved.createdAt());
             }
         }

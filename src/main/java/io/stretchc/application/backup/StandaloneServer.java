@@ -7,9 +7,9 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.nats.Login;
+import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,15 +64,15 @@ final class StandaloneServer implements AutoCloseable {
     }
 
     /** Starts the server, and returns credentials once it has loaded its store and listens. */
-    Login start() throws BackupException {
+    ConnectionSettings start() throws BackupException {
         try {
             Processes.startAndWait(server, directory, Map.of());
-            while (Processes.of(List.of(server)).containsKey(server)) {
+            while (Processes.findRunning(List.of(server)).containsKey(server)) {
                 try (Stream<Path> files = Files.list(directory.resolve("ports"))) {
                     for (Path file : files.toList()) {
                         Matcher url = CLIENT_URL.matcher(Files.readString(file));
                         if (url.find()) {
-                            return new Login(List.of(url.group()), "salvage", password);
+                            return new ConnectionSettings(List.of(url.group()), "salvage", password);
                         }
                     }
                 }
@@ -80,7 +80,7 @@ final class StandaloneServer implements AutoCloseable {
             }
             List<String> log = Files.readAllLines(server.log());
             throw new BackupException("nats-server " + server.version() + " ended: "
-                    + Messages.sentence(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1)));
+                    + Messages.sanitizeSentence(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1)));
         } catch (LocalServerException | IOException e) {
             throw new BackupException(String.valueOf(e.getMessage()));
         }
@@ -89,7 +89,7 @@ final class StandaloneServer implements AutoCloseable {
     /** Stops the server gracefully, so that its store is complete. */
     void stop() throws BackupException {
         try {
-            Processes.end(server); // The server deletes its ports file, so the next start finds only the new one.
+            Processes.terminate(server); // The server deletes its ports file, so the next start finds only the new one.
         } catch (LocalServerException e) {
             throw new BackupException(e.getMessage());
         }

@@ -13,10 +13,10 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
     /** Checks whether the server with this configuration file may start. */
     public ExitCode run(String configFile) throws ConfException {
         ServerConf config = readConfig(configFile);
-        String name = Messages.of(config.name());
+        String name = Messages.quote(config.name());
         Decision decision;
         try {
             decision = decide(config);
@@ -63,10 +63,10 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
     }
 
     private Decision decide(ServerConf config) throws ConfException, QueryFault, CredentialsException {
-        if (!topology.source().cluster().fenced()) {
+        if (!topology.source().cluster().isFencingEnabled()) {
             return new Decision(Outcome.START, "The topology sets `fencing: false`; nothing was checked.");
         }
-        if (!config.clustered() || !config.meaning().containsKey("jetstream")) {
+        if (!config.isClustered() || !config.settings().containsKey("jetstream")) {
             return new Decision(Outcome.START, "It takes part in no Raft group.");
         }
         if (topology.leafClusters().stream().anyMatch(leaf -> leaf.name().equals(config.cluster()))) {
@@ -75,18 +75,18 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
         if (!topology.backbone().name().equals(config.cluster())) {
             throw new ConfException(config.file(), "this server belongs to no cluster of the topology.");
         }
-        String store = config.meaning().block("jetstream").text("store_dir");
+        String store = config.settings().block("jetstream").text("store_dir");
         if (store == null) {
             throw new ConfException(
                     config.file(), "there is no `store_dir`; name a file that `stretchc compile` wrote.");
         }
         Optional<Instant> lastActive = lastActive(store);
         if (lastActive.isEmpty()) {
-            return new Decision(Outcome.FENCED, Messages.text("""
+            return new Decision(Outcome.FENCED, Messages.format("""
                     Its store `%s` has no Raft state: the disk is new or not mounted, or the server was removed from the
                     cluster.""", store));
         }
-        List<String> tags = config.meaning().list("server_tags").stream()
+        List<String> tags = config.settings().list("server_tags").stream()
                 .map(String::valueOf)
                 .toList();
         var candidate = new BootCheck.Candidate(new ServerName(config.name()), tags, lastActive.get());
@@ -101,7 +101,8 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The store " + Messages.of(store) + " cannot be read. Run this check as the user of the server.");
+                    "The store " + Messages.quote(store)
+                            + " cannot be read. Run this check as the user of the server.");
         }
     }
 
@@ -110,13 +111,13 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
         try {
             byte[] text = InputFile.read(InputFile.path(file), MAX_CONFIG_BYTES);
             ServerConf config =
-                    ServerConf.of(file, ConfReader.plain().read(file, new String(text, StandardCharsets.UTF_8)));
-            if (!config.named()) {
+                    ServerConf.of(file, ConfReader.standalone().read(file, new String(text, StandardCharsets.UTF_8)));
+            if (!config.hasExplicitName()) {
                 throw new ConfException(file, "there is no `server_name`; name a file that `stretchc compile` wrote.");
             }
             return config;
-        } catch (InputFile.Unreadable e) {
-            throw new ConfException(file, "the file cannot be read: " + e.why() + ".");
+        } catch (InputFile.UnreadableException e) {
+            throw new ConfException(file, "the file cannot be read: " + e.reason() + ".");
         }
     }
 }

@@ -65,8 +65,9 @@ record DrillCertificates(Path directory) {
         command.addAll(List.of(KEYTOOL_ARGUMENTS.split(" ", -1)));
         command.add(keyStoreFile.toString());
         ProcessResult result = ProcessRunner.run(KEYTOOL_TIMEOUT, command.toArray(String[]::new));
-        if (!result.ok()) {
-            throw new DrillException("The certificates of the drill cannot be made. keytool says: " + result.reason());
+        if (!result.isSuccess()) {
+            throw new DrillException(
+                    "The certificates of the drill cannot be made. keytool says: " + result.failureReason());
         }
         KeyStore keyStore = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(keyStoreFile)) {

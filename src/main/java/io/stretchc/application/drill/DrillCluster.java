@@ -3,16 +3,16 @@ package io.stretchc.application.drill;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
-import io.stretchc.cluster.observe.Expected;
+import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.JnatsQuery;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Sends JetStream API requests to the lab's cluster directly, as an operator would with the {@code nats} CLI. */
-record DrillCluster(DrillSession session, Logins credentials) {
+record DrillCluster(DrillSession session, ClusterConnectionSettings credentials) {
     /** Servers on the loopback interface respond at once, so an observation need not wait long. */
     private static final Timeouts LOOPBACK_TIMEOUTS = new Timeouts(
             Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(5), 4);
@@ -33,7 +33,7 @@ record DrillCluster(DrillSession session, Logins credentials) {
 
     /** Returns the credentials for the account of the load's streams; null if the topology has no such account. */
     @Nullable
-    Login loadAccountCredentials() {
+    ConnectionSettings loadAccountCredentials() {
         return credentials.accounts().get(session.target().account().orElse(""));
     }
 
@@ -58,7 +58,7 @@ record DrillCluster(DrillSession session, Logins credentials) {
 
     ClusterSnapshot observe() throws QueryFault {
         try (var live = LiveCluster.connect(session.console().clock(), credentials)) {
-            return live.observe(Expected.NOTHING, LOOPBACK_TIMEOUTS);
+            return live.observe(ExpectedCluster.NONE, LOOPBACK_TIMEOUTS);
         }
     }
 
@@ -112,7 +112,7 @@ record DrillCluster(DrillSession session, Logins credentials) {
     void removeMetaPeer(ServerName server) throws DrillException {
         DrillShell.await(() -> {
             ClusterSnapshot snapshot = observe();
-            if (snapshot.meta().now().leader() != null && !snapshot.meta().counts(server.peerId())) {
+            if (snapshot.meta().now().leader() != null && !snapshot.meta().hasMember(server.peerId())) {
                 return "";
             }
             request(credentials.system(), "SERVER.REMOVE", peerRequest(server.text()));
@@ -149,12 +149,12 @@ record DrillCluster(DrillSession session, Logins credentials) {
         DrillShell.await(() -> {
             List<StreamState> streams = observe().streams();
             for (StreamState stream : streams) {
-                if (stream.on(from) && stream.now().leader() != null) {
+                if (stream.hasMember(from) && stream.now().leader() != null) {
                     request(credentialsFor(stream), "STREAM.PEER.REMOVE." + stream.name(), peerRequest(from.text()));
                 }
             }
-            boolean moved = streams.stream().noneMatch(stream -> stream.on(from))
-                    && streams.stream().anyMatch(stream -> stream.on(to));
+            boolean moved = streams.stream().noneMatch(stream -> stream.hasMember(from))
+                    && streams.stream().anyMatch(stream -> stream.hasMember(to));
             boolean allCurrent = streams.stream()
                     .flatMap(stream -> stream.members().stream())
                     .allMatch(Member::keepsUp);
@@ -162,7 +162,7 @@ record DrillCluster(DrillSession session, Logins credentials) {
         });
     }
 
-    private @Nullable Login credentialsFor(StreamState stream) {
+    private @Nullable ConnectionSettings credentialsFor(StreamState stream) {
         return credentials.accounts().get(stream.account());
     }
 
@@ -170,13 +170,13 @@ record DrillCluster(DrillSession session, Logins credentials) {
         return server != null && session.target().servers().contains(server);
     }
 
-    private void stepDown(@Nullable Login user, String api, ServerName successor) {
+    private void stepDown(@Nullable ConnectionSettings user, String api, ServerName successor) {
         boolean canNameSuccessor = ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(session.version());
         request(user, api, canNameSuccessor ? "{\"placement\":{\"preferred\":\"" + successor + "\"}}" : "");
     }
 
     /** Connection failures are normal during a drill, so they count as a request without a response. */
-    private static Reply request(@Nullable Login user, String api, String payload) {
+    private static Reply request(@Nullable ConnectionSettings user, String api, String payload) {
         if (user == null) {
             return new Reply.NobodyThere();
         }

@@ -1,6 +1,6 @@
 package io.stretchc.application.drill;
 
-import io.stretchc.lab.process.Distance;
+import io.stretchc.lab.process.WanProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ public record DrillRequest(
         int rate,
         @Nullable Integer firstPort,
         boolean useNamespaces,
-        @Nullable Distance distance,
+        @Nullable WanProfile distance,
         boolean keepLab) {
     DrillRequest withLossAndRate(String otherLostSite, int otherRate) {
         return new DrillRequest(

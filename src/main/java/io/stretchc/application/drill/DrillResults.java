@@ -19,7 +19,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.render.PlanTime;
+import io.stretchc.render.PlanTimeEstimate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class DrillResults {
     /** Records the quorum technique and the reading time of a plan, unless an earlier plan has set them. */
     void recordFirstPlan(Plan plan) {
         if (technique.isEmpty()) {
-            readingMinutes = PlanTime.reading(plan);
+            readingMinutes = PlanTimeEstimate.estimateReadingMinutes(plan);
             technique = plan.strategy().technique() == null
                     ? "none needed"
                     : plan.strategy().technique().title();
@@ -91,7 +91,7 @@ final class DrillResults {
     void recordLossReport(Plan plan) {
         var survivingSequences = new TreeMap<String, Long>();
         for (LossEntry loss : plan.losses()) {
-            if (!loss.fate().whole()) {
+            if (!loss.impact().keepsAllMessages()) {
                 Backup backup = loss.backup();
                 survivingSequences.put(loss.stream(), backup == null ? loss.lastSequence() : backup.lastSequence());
             }
@@ -124,9 +124,9 @@ final class DrillResults {
 
     private static boolean losesQuorum(StreamState stream, Collection<ServerName> lostServers) {
         long currentSurvivors = stream.members().stream()
-                .filter(member -> member.keepsUp() && !member.on(lostServers))
+                .filter(member -> member.keepsUp() && !member.isAnyOf(lostServers))
                 .count();
-        return stream.members().stream().anyMatch(member -> member.on(lostServers))
+        return stream.members().stream().anyMatch(member -> member.isAnyOf(lostServers))
                 && currentSurvivors * 2 <= stream.members().size();
     }
 
@@ -134,9 +134,9 @@ final class DrillResults {
             ClusterSnapshot snapshot, String streamName, Collection<ServerName> lostServers) {
         return snapshot.streams().stream()
                 .filter(stream -> stream.name().equals(streamName))
-                .flatMap(stream -> stream.now().copies().stream())
+                .flatMap(stream -> stream.now().replicas().stream())
                 .filter(replica -> !lostServers.contains(replica.server()))
-                .mapToLong(StreamState.Copy::lastSequence)
+                .mapToLong(StreamState.Replica::lastSequence)
                 .max()
                 .orElse(0);
     }
@@ -155,8 +155,8 @@ final class DrillResults {
             }
             var survivingSequences = new TreeMap<String, Long>();
             for (StreamState stream : before.streams()) {
-                boolean restartsOnlyReplica = stream.onlyInMemory()
-                        .filter(replica -> replica.server().equals(step.action().restarts()))
+                boolean restartsOnlyReplica = stream.findSoleMemoryReplica()
+                        .filter(replica -> replica.server().equals(step.action().restartedServer()))
                         .isPresent();
                 if (restartsOnlyReplica && !moved.contains(StreamId.of(stream))) {
                     survivingSequences.put(stream.name(), 0L);
@@ -240,12 +240,12 @@ final class DrillResults {
 
     private Outcome outcome() {
         if (guaranteeViolated) {
-            return Outcome.BROKEN;
+            return Outcome.GUARANTEE_VIOLATED;
         }
         if (!failures.isEmpty()) {
             return Outcome.STOPPED;
         }
-        return refusedAsExpected ? Outcome.REFUSED_AS_IT_MUST : Outcome.PASSED;
+        return refusedAsExpected ? Outcome.REFUSED_AS_EXPECTED : Outcome.PASSED;
     }
 
     private Rpo computeRpo(AuditOutput output, ClientView load) {

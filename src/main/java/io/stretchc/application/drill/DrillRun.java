@@ -5,17 +5,17 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.drill.random.RandomDrill;
 import io.stretchc.drill.render.DrillJunit;
 import io.stretchc.drill.render.DrillView;
 import io.stretchc.drill.render.HtmlDrill;
 import io.stretchc.drill.report.DrillReport;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.system.OnExit;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.platform.system.ShutdownHook;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ public record DrillRun(
     }
 
     /** Runs the random drills of consecutive seeds, each in a subdirectory of the given directory. */
-    public List<DrillReport> nights(long firstSeed, int count, Path directory) {
+    public List<DrillReport> runRandom(long firstSeed, int count, Path directory) {
         ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
         var reports = new ArrayList<DrillReport>();
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
@@ -97,7 +97,7 @@ public record DrillRun(
                     new DrillResults());
             return runAndReport(session, scenario, script);
         } catch (IOException e) {
-            throw CommandExitException.unwritten(outputDirectory, e);
+            throw CommandExitException.cannotWrite(outputDirectory, e);
         }
     }
 
@@ -116,7 +116,7 @@ public record DrillRun(
         DrillShell shell = session.shell();
         List<String> labDown = List.of("lab", "down", "--lab", session.labName());
         var interrupted = new AtomicBoolean();
-        var onExit = new OnExit(
+        var onExit = new ShutdownHook(
                 () -> { // After Ctrl-C, no process of the drill may keep running.
                     interrupted.set(true);
                     shell.killChildren();
@@ -151,8 +151,9 @@ public record DrillRun(
         if (declared != null && !declared.equals(running)) {
             shell.report("all servers stay on nats-server " + running
                     + ": this drill does not change the release, although "
-                    + Messages.of(targetTopology) + " declares " + declared + ". An upgrade, to "
-                    + KnownReleases.newest() + ", is another drill: stretchc drill " + ShownWord.of(topologyFile)
+                    + Messages.quote(targetTopology) + " declares " + declared + ". An upgrade, to "
+                    + KnownVersions.newest() + ", is another drill: stretchc drill "
+                    + DisplayedArgument.quote(topologyFile)
                     + " --scenario upgrade");
         }
     }

@@ -2,7 +2,7 @@ package io.stretchc.application.drill;
 
 import io.stretchc.application.drill.SiteLossScript.Failback;
 import io.stretchc.drill.random.TopologyChange;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 
 /** The values of {@code drill --scenario}. The constants are in lower case because they are parsed from that option. */
 public enum DrillScenario {
@@ -32,7 +32,7 @@ public enum DrillScenario {
     /** The site is temporarily downgraded to a version that cannot serve one of its streams. */
     rollback(new RollbackScript()),
     /** All servers are upgraded to the newest version. */
-    upgrade(new SimpleScript("to nats-server " + KnownReleases.newest(), SimpleScript::upgrade)),
+    upgrade(new SimpleScript("to nats-server " + KnownVersions.newest(), SimpleScript::upgrade)),
     /** The cluster changes to the topology given by {@code --to}. */
     converge(new SimpleScript("to another topology", SimpleScript::converge)),
     /** A server is added to the site. */

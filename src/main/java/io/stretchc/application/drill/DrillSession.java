@@ -21,9 +21,9 @@ import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.ClientView;
 import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.release.Technique;
 import java.io.IOException;
@@ -126,7 +126,7 @@ record DrillSession(
         boolean changed =
                 topologyFile.edit(draft -> draft.change(change, target.site().text()));
         if (!changed) {
-            throw new DrillException("All servers of " + Messages.of(target.site())
+            throw new DrillException("All servers of " + Messages.quote(target.site())
                     + " have the same tags, so no two can exchange them. Name another site with `--lost`.");
         }
     }
@@ -172,7 +172,8 @@ record DrillSession(
     /** Returns the lab's servers in a site, without standbys. */
     List<ServerName> labServersIn(String site) throws DrillException {
         return labState().servers().stream()
-                .filter(server -> server.role() == Role.SERVER && server.place().equals(site))
+                .filter(server ->
+                        server.role() == Role.SERVER && server.location().equals(site))
                 .map(LocalServer::name)
                 .toList();
     }
@@ -470,7 +471,7 @@ record DrillSession(
         AuditOutput output = CommandOutput.read(AuditOutput.class, result.out()).orElseThrow(result::toFailure);
         results.recordAudit(output);
         writeOutput("audit.json", result);
-        if (output.verdict() == AuditReport.Verdict.OPEN) {
+        if (output.verdict() == AuditReport.Verdict.INCONCLUSIVE) {
             throw new DrillException("At the end of the drill, a stream could not be read: " + result.summary());
         }
     }

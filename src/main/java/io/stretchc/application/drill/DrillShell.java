@@ -3,7 +3,7 @@ package io.stretchc.application.drill;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.drill.report.Stage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -150,7 +150,7 @@ final class DrillShell {
         var out = new StringWriter();
         var err = new StringWriter();
         showProgress(err::toString, arguments);
-        Console captured = console.uncoloured().to(new PrintWriter(out), new PrintWriter(err));
+        Console captured = console.withoutColour().withStreams(new PrintWriter(out), new PrintWriter(err));
         int exitCode = program.inProcess().applyAsInt(captured, arguments.toArray(String[]::new));
         return new CommandResult(arguments, exitCode, out.toString(), err.toString());
     }
@@ -202,7 +202,7 @@ final class DrillShell {
     }
 
     static String formatCommand(List<String> arguments) {
-        return "stretchc " + arguments.stream().map(ShownWord::of).collect(Collectors.joining(" "));
+        return "stretchc " + arguments.stream().map(DisplayedArgument::quote).collect(Collectors.joining(" "));
     }
 
     /** Waits until a condition holds, and ends the drill if it does not within three minutes. */

@@ -35,7 +35,7 @@ record DrillTarget(
      */
     static Optional<DrillTarget> of(ResolvedTopology declared, @Nullable String requestedSite) {
         ResolvedTopology topology =
-                requestedSite == null ? declared : FailureScope.in(declared, new SiteName(requestedSite));
+                requestedSite == null ? declared : FailureScope.regroupIfKnown(declared, new SiteName(requestedSite));
         List<Site> sites = topology.source().sites();
         if (sites.size() < 2) {
             return Optional.empty();
@@ -82,18 +82,19 @@ record DrillTarget(
         return topology.source().streams().stream()
                 .map(stream -> stream.account().text())
                 .findFirst()
-                .or(() -> topology.backbone().access().served().stream().findFirst());
+                .or(() -> topology.backbone().access().clientAccountNames().stream()
+                        .findFirst());
     }
 
     /** Returns whether a placement can hold three replicas, and has servers both inside and outside the site. */
     private static boolean isStretched(ResolvedTopology topology, Placement placement, SiteName site) {
-        int matching = topology.backbone().matching(placement.tags()).size();
+        int matching = topology.backbone().votersMatching(placement.tags()).size();
         long outside = countServersOutside(topology, placement, site);
         return matching >= 3 && outside > 0 && outside < matching;
     }
 
     private static long countServersOutside(ResolvedTopology topology, Placement placement, SiteName site) {
-        return topology.backbone().matching(placement.tags()).stream()
+        return topology.backbone().votersMatching(placement.tags()).stream()
                 .filter(server -> !site.equals(server.site()))
                 .count();
     }

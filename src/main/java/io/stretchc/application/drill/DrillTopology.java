@@ -4,9 +4,9 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.SourceText;
 import io.stretchc.drill.codec.TopologyDraft;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.syntax.SourceNode;
 import io.stretchc.language.syntax.YamlReader;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class DrillTopology {
         try {
             Files.writeString(changed, draft.toString());
         } catch (IOException e) {
-            throw new DrillException("The changed topology cannot be written to " + Messages.of(changed) + ".");
+            throw new DrillException("The changed topology cannot be written to " + Messages.quote(changed) + ".");
         }
         file = changed.toString();
         return true;

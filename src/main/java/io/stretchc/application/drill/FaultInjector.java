@@ -234,7 +234,7 @@ final class FaultInjector implements DrillApply.Supervisor {
         List<LocalServer> named = session.labState().servers().stream()
                 .filter(server -> server.name().text().equals(fault.target()))
                 .toList();
-        for (ProcessHandle process : Processes.of(named).values()) {
+        for (ProcessHandle process : Processes.findRunning(named).values()) {
             long pid = process.pid();
             String script = "kill -STOP " + pid + "; sleep " + fault.durationSeconds() + "; kill -CONT " + pid;
             try {

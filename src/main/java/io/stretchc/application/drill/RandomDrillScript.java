@@ -174,9 +174,9 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
     private static long leaderMessageCount(ClusterSnapshot snapshot, String streamName) {
         return snapshot.streams().stream()
                 .filter(stream -> stream.name().equals(streamName))
-                .flatMap(stream -> stream.now().copies().stream()
+                .flatMap(stream -> stream.now().replicas().stream()
                         .filter(replica -> replica.server().equals(stream.now().leader())))
-                .mapToLong(StreamState.Copy::messages)
+                .mapToLong(StreamState.Replica::messages)
                 .findFirst()
                 .orElse(-1);
     }

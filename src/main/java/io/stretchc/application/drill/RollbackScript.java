@@ -2,7 +2,7 @@ package io.stretchc.application.drill;
 
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
 import java.util.List;
 
@@ -45,7 +45,7 @@ record RollbackScript() implements DrillScript {
 
     private static ServerVersion olderVersion(ServerVersion version) throws DrillException {
         ServerFact feature = supportsBatchedPublish(version) ? ServerFact.API_LEVEL_4 : ServerFact.API_LEVEL_2;
-        return KnownReleases.newestWithout(feature, version)
+        return KnownVersions.newestCompatibleWithout(feature, version)
                 .orElseThrow(() -> new DrillException("Every release that may run beside nats-server " + version
                         + " serves all of its streams. Rehearse it with `--server-version 2.12.15`."));
     }

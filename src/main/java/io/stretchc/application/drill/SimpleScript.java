@@ -8,7 +8,7 @@ import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +73,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     /** Makes a rolling upgrade to the newest version. */
     static void upgrade(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
-        session.planAndApply("upgrade", "--to", KnownReleases.newest().toString());
+        session.planAndApply("upgrade", "--to", KnownVersions.newest().toString());
     }
 
     /** Drains the site, stops it for a few seconds, and moves its streams back. */
@@ -176,7 +176,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     }
 
     private static List<ServerName> standbys(DrillSession session, Role role, Predicate<ServerModel> location) {
-        return session.topology().backbone().reserves(role).stream()
+        return session.topology().backbone().standbys(role).stream()
                 .filter(location)
                 .map(ServerModel::name)
                 .sorted()

@@ -14,7 +14,7 @@ import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class SimulatedOperator {
             session.shell().report("left out, since the topology does not permit it: " + change.title());
         } else if (change.kind() == TopologyChange.UPGRADE) {
             // A lab keeps the version that it was started with, whatever its topology declares.
-            runningVersion = KnownReleases.newestOfNext(runningVersion).orElse(runningVersion);
+            runningVersion = KnownVersions.newestOfNextMinor(runningVersion).orElse(runningVersion);
             planAndApply(List.of("--release", runningVersion.toString()), phase);
         } else {
             planAndApply(List.of(), phase);

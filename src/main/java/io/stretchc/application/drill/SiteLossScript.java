@@ -98,7 +98,7 @@ record SiteLossScript(
         return session.target().servers().stream()
                 .noneMatch(server -> session.topology()
                         .backbone()
-                        .replacements(server.text())
+                        .replacementsOf(server.text())
                         .isEmpty());
     }
 

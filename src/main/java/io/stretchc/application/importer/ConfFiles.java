@@ -5,11 +5,11 @@ import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
-import io.stretchc.importer.Deployment;
+import io.stretchc.importer.DeploymentFile;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.importer.TopologyImport;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.importer.TopologyImporter;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +69,7 @@ public final class ConfFiles {
     }
 
     /** Returns whether an argument names server configurations rather than a topology. */
-    public static boolean named(String name) {
+    public static boolean namesConfigurations(String name) {
         try {
             return name.endsWith(".conf")
                     || new File(name).isDirectory()
@@ -97,16 +97,16 @@ public final class ConfFiles {
      * @param cluster its name; null for the only one
      */
     static List<ServerConf> selectCluster(@Nullable String cluster, List<ServerConf> servers, Console console) {
-        List<String> clusters = TopologyImport.clusters(servers);
+        List<String> clusters = TopologyImporter.clusterNames(servers);
         String wanted = cluster == null && clusters.size() == 1 ? clusters.get(0) : cluster;
         if (wanted == null || !clusters.contains(wanted)) {
             return servers;
         }
         for (ServerConf server : servers) {
             if (!wanted.equals(server.cluster())) {
-                String subject = server.reported() ? server.name() : server.file();
+                String subject = server.isReported() ? server.name() : server.file();
                 String membership =
-                        server.cluster() == null ? "no cluster" : "the cluster " + Messages.of(server.cluster());
+                        server.cluster() == null ? "no cluster" : "the cluster " + Messages.quote(server.cluster());
                 console.say("skipped " + subject + ": this server is in " + membership + ".");
             }
         }
@@ -130,8 +130,8 @@ public final class ConfFiles {
         }
         // One configuration may stand for several servers, as in a StatefulSet.
         List<ServerConf> chosen =
-                selectCluster(cluster, servers.size() == 1 ? servers.get(0).servers() : servers, console);
-        if (TopologyImport.clusters(chosen).size() < 2) {
+                selectCluster(cluster, servers.size() == 1 ? servers.get(0).expandToServers() : servers, console);
+        if (TopologyImporter.clusterNames(chosen).size() < 2) {
             rejectDuplicateNames(chosen);
         }
         return chosen;
@@ -151,11 +151,14 @@ public final class ConfFiles {
 
     private void reportUnusableIncludes() {
         readers.stream()
-                .flatMap(reader -> reader.unread().stream())
+                .flatMap(reader -> reader.missingIncludes().stream())
                 .distinct()
-                .forEach(file -> console.say("The included file " + Messages.of(file)
+                .forEach(file -> console.say("The included file " + Messages.quote(file)
                         + " is not here, so nothing is known of its settings."));
-        readers.stream().flatMap(reader -> reader.broken().stream()).distinct().forEach(console::say);
+        readers.stream()
+                .flatMap(reader -> reader.unreadableVariables().stream())
+                .distinct()
+                .forEach(console::say);
     }
 
     /** Returns the configurations that servers run with, without included files and unused fragments. */
@@ -182,9 +185,9 @@ public final class ConfFiles {
             if (otherFile != null) {
                 String problem = otherFile.equals(server.file())
                         ? " runs twice with this configuration; give each its own `server_name`."
-                        : " has another configuration in " + Messages.of(otherFile)
+                        : " has another configuration in " + Messages.quote(otherFile)
                                 + "; name only the files of the servers that run.";
-                throw new ConfException(server.file(), "the server " + Messages.of(server.name()) + problem);
+                throw new ConfException(server.file(), "the server " + Messages.quote(server.name()) + problem);
             }
         }
     }
@@ -195,9 +198,9 @@ public final class ConfFiles {
         if (origin == Origin.NAMED_BY_USER && text.isBlank()) {
             throw new ConfException(file, "the file is empty. Copy it from the host of the server again.");
         }
-        List<Deployment.Started> deployed = Deployment.in(file, text, cluster);
+        List<DeploymentFile.DeployedServer> deployed = DeploymentFile.findServers(file, text, cluster);
         if (deployed != null) {
-            for (Deployment.Started server : deployed) {
+            for (DeploymentFile.DeployedServer server : deployed) {
                 readDeployedServer(file, server, origin);
             }
         } else if (origin == Origin.NAMED_BY_USER
@@ -222,20 +225,22 @@ public final class ConfFiles {
         }
     }
 
-    private void readDeployedServer(String file, Deployment.Started server, Origin origin) throws ConfException {
+    private void readDeployedServer(String file, DeploymentFile.DeployedServer server, Origin origin)
+            throws ConfException {
         String key = file + "/" + server.name();
-        String configFile = server.path() == null ? null : locateConfiguration(file, server);
-        ConfReader reader = createReader(server.texts(), server.environment());
+        String configFile = server.configPath() == null ? null : locateConfiguration(file, server);
+        ConfReader reader = createReader(server.embeddedFiles(), server.environment());
         String location = Objects.requireNonNullElse(configFile, key);
-        String text = configFile == null ? Objects.requireNonNullElse(server.text(), "") : readText(configFile);
+        String text =
+                configFile == null ? Objects.requireNonNullElse(server.embeddedConfig(), "") : readText(configFile);
         ConfBlock conf = reader.read(location, text);
-        server.over(conf, file);
-        add(key, ServerConf.of(location, server.name(), conf).on(server.release()), conf, origin);
+        server.applyCommandLine(conf, file);
+        add(key, ServerConf.of(location, server.name(), conf).withVersion(server.version()), conf, origin);
     }
 
     private void add(String key, ServerConf server, ConfBlock conf, Origin origin) {
         read.put(key, server);
-        if (origin == Origin.NAMED_BY_USER || ServerConf.runs(conf)) {
+        if (origin == Origin.NAMED_BY_USER || ServerConf.isServerConfiguration(conf)) {
             running.add(key);
         }
     }
@@ -257,8 +262,8 @@ public final class ConfFiles {
     }
 
     /** Finds the configuration that a deployment file refers to: at that path, or else beside the deployment file. */
-    private String locateConfiguration(String file, Deployment.Started server) throws ConfException {
-        String path = Objects.requireNonNull(server.path());
+    private String locateConfiguration(String file, DeploymentFile.DeployedServer server) throws ConfException {
+        String path = Objects.requireNonNull(server.configPath());
         String directory = file.substring(0, file.lastIndexOf('/') + 1);
         for (String candidate : List.of(
                 path.startsWith("/") ? path : directory + path.replaceFirst("^(\\./)+", ""),
@@ -270,7 +275,7 @@ public final class ConfFiles {
         }
         throw new ConfException(
                 file,
-                "the server " + Messages.of(server.name()) + " reads " + Messages.of(path)
+                "the server " + Messages.quote(server.name()) + " reads " + Messages.quote(path)
                         + ", which is not here. Put a copy beside this file, and import again.");
     }
 
@@ -290,8 +295,8 @@ public final class ConfFiles {
                                 + " a byte-order mark (BOM), and import again.");
             }
             return new String(bytes, StandardCharsets.UTF_8);
-        } catch (InputFile.Unreadable e) {
-            throw new ConfException(file, "the file cannot be read: " + e.why() + ".");
+        } catch (InputFile.UnreadableException e) {
+            throw new ConfException(file, "the file cannot be read: " + e.reason() + ".");
         }
     }
 
@@ -312,8 +317,8 @@ public final class ConfFiles {
     private static Path toPath(String file) throws ConfException {
         try {
             return InputFile.path(file);
-        } catch (InputFile.Unreadable e) {
-            throw new ConfException(file, "the file cannot be read: " + e.why() + ".");
+        } catch (InputFile.UnreadableException e) {
+            throw new ConfException(file, "the file cannot be read: " + e.reason() + ".");
         }
     }
 

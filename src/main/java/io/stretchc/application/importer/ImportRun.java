@@ -12,7 +12,7 @@ import io.stretchc.application.session.SourceText;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.diff.ConfComparison;
 import io.stretchc.change.diff.ServerChange;
-import io.stretchc.cluster.observe.Expected;
+import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -25,12 +25,12 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.StreamConf;
-import io.stretchc.importer.TopologyImport;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.importer.TopologyImporter;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.OwnerOnly;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.ImportText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,37 +74,37 @@ public record ImportRun(Console console) {
         }
         if (observed != null && files.isEmpty()) {
             ReportedServers.findUnreported(observed)
-                    .forEach(s -> console.say("skipped " + Messages.plain(s)
+                    .forEach(s -> console.say("skipped " + Messages.sanitize(s)
                             + ": it reports no settings, most likely because it does not run."));
         }
         try {
             List<ServerConf> servers = files.isEmpty() && observed != null
                     ? ConfFiles.selectCluster(cluster, ReportedServers.readForImport(observed), console)
                     : ConfFiles.read(files, cluster, console);
-            List<String> clusters = TopologyImport.clusters(servers);
+            List<String> clusters = TopologyImporter.clusterNames(servers);
             if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
-                return console.end(
+                return console.fail(
                         ExitCode.USAGE,
-                        "the servers belong to the clusters " + Messages.all(clusters)
+                        "the servers belong to the clusters " + Messages.quoteAll(clusters)
                                 + "; name one of them with --cluster.");
             }
-            if (clusters.isEmpty() && servers.size() > 1 && servers.stream().noneMatch(ServerConf::clustered)) {
-                return console.end(
+            if (clusters.isEmpty() && servers.size() > 1 && servers.stream().noneMatch(ServerConf::isClustered)) {
+                return console.fail(
                         ExitCode.USAGE,
                         "the servers "
-                                + Messages.all(
+                                + Messages.quoteAll(
                                         servers.stream().map(ServerConf::name).toList())
                                 + " are in no cluster, so each has a topology of its own; import one file at a time.");
             }
             if (observed != null) {
-                ReportedServers.unlike(servers, observed).forEach(console::say);
+                ReportedServers.describeDifferences(servers, observed).forEach(console::say);
             }
             ServerVersion runningVersion =
                     version != null ? version : detectVersion(observed, servers).orElse(null);
             List<StreamConf> streams = observed == null ? List.of() : importStreams(observed);
-            return write(servers, TopologyImport.of(servers, runningVersion, streams), output, secrets);
+            return write(servers, TopologyImporter.importCluster(servers, runningVersion, streams), output, secrets);
         } catch (ConfException e) {
-            return console.end(ExitCode.INVALID, e.getMessage());
+            return console.fail(ExitCode.INVALID, e.getMessage());
         }
     }
 
@@ -114,7 +114,7 @@ public record ImportRun(Console console) {
         Stream<ServerVersion> observed = snapshotFile == null
                 ? Stream.empty()
                 : snapshotFile.servers().stream().map(ServerState::version);
-        Stream<ServerVersion> deployed = servers.stream().flatMap(server -> Stream.ofNullable(server.release()));
+        Stream<ServerVersion> deployed = servers.stream().flatMap(server -> Stream.ofNullable(server.version()));
         return Stream.concat(observed, deployed).findFirst();
     }
 
@@ -135,13 +135,13 @@ public record ImportRun(Console console) {
 
     private ClusterSnapshot observe(Connection connection, @Nullable String cluster)
             throws QueryFault, CredentialsException {
-        try (var live = LiveCluster.connect(console.clock(), connection.logins(console, null))) {
-            return live.observe(new Expected(cluster, new TreeMap<>()));
+        try (var live = LiveCluster.connect(console.clock(), connection.findLogins(console, null))) {
+            return live.observe(new ExpectedCluster(cluster, new TreeMap<>()));
         }
     }
 
     private ExitCode write(
-            List<ServerConf> servers, TopologyImport.Imported imported, String output, @Nullable String secrets) {
+            List<ServerConf> servers, TopologyImporter.Imported imported, String output, @Nullable String secrets) {
         if (output.equals("-")) {
             console.print(imported.text());
         } else {
@@ -149,7 +149,7 @@ public record ImportRun(Console console) {
                 Files.writeString(Path.of(output), imported.text(), StandardOpenOption.CREATE_NEW);
                 console.say("wrote " + output + "; next: stretchc validate " + output);
             } catch (IOException | InvalidPathException e) {
-                throw CommandExitException.unwritten(output, e);
+                throw CommandExitException.cannotWrite(output, e);
             }
         }
         String name = output.equals("-") ? "topology" : output;
@@ -169,7 +169,7 @@ public record ImportRun(Console console) {
             try {
                 writeSecrets(secretFiles, Path.of(secrets));
             } catch (IOException | InvalidPathException e) {
-                throw CommandExitException.unwritten(secrets, e);
+                throw CommandExitException.cannotWrite(secrets, e);
             }
         }
         var comparison = new ConfComparison(compiler, Resources.reloads(), variable -> null);
@@ -177,12 +177,12 @@ public record ImportRun(Console console) {
         console.err()
                 .print(ImportText.render(changes, servers, imported, secretFiles, secrets, console.messageScreen()));
         boolean isReproduced = changes.stream().allMatch(c -> c.settings().isEmpty());
-        return isReproduced && imported.untold().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
+        return isReproduced && imported.unreported().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
     private static void writeSecrets(SecretFiles secrets, Path directory) throws IOException {
         Files.createDirectory(directory, OwnerOnly.directory());
-        for (Map.Entry<String, String> file : secrets.texts().entrySet()) {
+        for (Map.Entry<String, String> file : secrets.contentByFile().entrySet()) {
             Path path = directory.resolve(file.getKey().replaceFirst(".*/", ""));
             Files.writeString(Files.createFile(path, OwnerOnly.file()), file.getValue());
         }

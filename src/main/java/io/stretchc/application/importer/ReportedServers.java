@@ -10,7 +10,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class ReportedServers {
     static List<ServerConf> readForImport(ClusterSnapshot snapshot) {
         List<ServerConf> servers = readAll(snapshot);
         // Accounts such as $G exist on every server without being configured.
-        servers.forEach(s -> s.meaning().block("accounts").keySet().removeIf(n -> n.startsWith("$")));
+        servers.forEach(s -> s.settings().block("accounts").keySet().removeIf(n -> n.startsWith("$")));
         if (servers.isEmpty()) {
             throw new CommandExitException(
                     ExitCode.INVALID,
@@ -42,7 +42,7 @@ public final class ReportedServers {
             if (settings != null) {
                 ConfBlock conf = StreamRequest.settings(settings);
                 addOperatorAccounts(snapshot, conf);
-                servers.add(ServerConf.reported(conf));
+                servers.add(ServerConf.fromReport(conf));
             }
         }
         return servers;
@@ -52,20 +52,22 @@ public final class ReportedServers {
      * Describes the servers whose running settings differ from their files. Either the command line sets them, or the
      * server reads another file.
      */
-    public static List<String> unlike(List<ServerConf> files, ClusterSnapshot snapshot) {
+    public static List<String> describeDifferences(List<ServerConf> files, ClusterSnapshot snapshot) {
         var messages = new ArrayList<String>();
         for (ServerConf reported : readAll(snapshot)) {
             Optional<ServerConf> file = files.stream()
-                    .filter(conf -> conf.name().equals(reported.name()) && !conf.reported())
+                    .filter(conf -> conf.name().equals(reported.name()) && !conf.isReported())
                     .findFirst();
             if (file.isEmpty()) {
                 continue;
             }
-            List<String> settings = ConfComparison.told(reported, file.get().meaning());
+            List<String> settings = ConfComparison.namesOfReportedDifferences(
+                    reported, file.get().settings());
             if (!settings.isEmpty()) {
-                messages.add(Messages.of(reported.name()) + " runs with another value of " + Messages.all(settings)
-                        + " than " + file.get().file()
-                        + " has. Its command line may set it; or it reads another file.");
+                messages.add(
+                        Messages.quote(reported.name()) + " runs with another value of " + Messages.quoteAll(settings)
+                                + " than " + file.get().file()
+                                + " has. Its command line may set it; or it reads another file.");
             }
         }
         return messages;

@@ -11,7 +11,7 @@ import io.stretchc.change.diff.ConfComparison;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.Configurations;
+import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.compile.ConfigCompiler;
@@ -42,7 +42,7 @@ public final class RunningSettings {
      *
      * @param files the configuration files of the servers; empty to compare only the settings that servers report
      */
-    public static Configurations of(
+    public static ConfigComparison of(
             LiveTopology topology, ClusterSnapshot snapshot, List<String> files, Console console) {
         try {
             List<ServerConf> running = files.isEmpty()
@@ -50,10 +50,10 @@ public final class RunningSettings {
                     : ConfFiles.read(files, topology.topology().backbone().name(), console);
             var membership = new MembershipView(
                     topology.topology().backbone(), snapshot); // distinguishes a server from its stand-in
-            Set<ServerModel> reachable = membership.answering().stream()
-                    .flatMap(s -> membership.model(s).stream())
+            Set<ServerModel> reachable = membership.responding().stream()
+                    .flatMap(s -> membership.declarationOf(s).stream())
                     .collect(Collectors.toSet());
-            return new Configurations(
+            return new ConfigComparison(
                     ExpectedDigests.of(topology, snapshot, console, s -> true),
                     findDifferences(topology, reachable::contains, running, console),
                     !files.isEmpty());
@@ -66,7 +66,7 @@ public final class RunningSettings {
      * Describes how one server differs from its compiled configuration; empty if no difference is observable. Tags are
      * ignored, since a server may keep some that streams still need.
      */
-    public static Optional<String> unlike(
+    public static Optional<String> describeDifference(
             LiveTopology topology, ClusterSnapshot snapshot, ServerName name, Console console) {
         ClusterModel cluster = topology.topology().backbone();
         ServerState server = snapshot.server(name).orElse(null);
@@ -84,11 +84,11 @@ public final class RunningSettings {
                     findDifferences(topology, model::equals, running, console).getOrDefault(name, List.of()));
             names.remove("server_tags");
             // The digest covers the tags, so it can be compared only if they match.
-            SortedMap<String, String> digests = Tag.same(server.tags(), model.tags())
+            SortedMap<String, String> digests = Tag.areEquivalent(server.tags(), model.tags())
                     ? ExpectedDigests.of(topology, snapshot, console, model::equals)
                     : Collections.emptySortedMap();
-            return new Configurations(digests, Map.of(name, names), /* coversAllSettings= */ false)
-                    .unlike(model, server);
+            return new ConfigComparison(digests, Map.of(name, names), /* coversAllSettings= */ false)
+                    .describeDifference(model, server);
         } catch (ConfException e) {
             return Optional.empty(); // a configuration file of the lab is missing
         }
@@ -98,7 +98,7 @@ public final class RunningSettings {
     private static Map<ServerName, List<String>> findDifferences(
             LiveTopology topology, Predicate<ServerModel> servers, List<ServerConf> running, Console console)
             throws ConfException {
-        if (topology.localCluster().isPresent() && running.stream().allMatch(ServerConf::reported)) {
+        if (topology.localCluster().isPresent() && running.stream().allMatch(ServerConf::isReported)) {
             return findDifferencesInLab(topology.localCluster().get(), running, console);
         }
         var comparison = new ConfComparison(
@@ -127,7 +127,7 @@ public final class RunningSettings {
                     ServerConf file = ConfFiles.read(
                                     List.of(server.configuration().toString()), null, console)
                             .get(0);
-                    List<String> names = ConfComparison.told(reported, file.meaning());
+                    List<String> names = ConfComparison.namesOfReportedDifferences(reported, file.settings());
                     differences.merge(server.name(), names, (one, other) -> one.size() <= other.size() ? one : other);
                 }
             }

@@ -10,8 +10,8 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,8 +35,8 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
             for (StreamSpec stream : streams) {
                 Optional<String> failure = createWithRetries(live, stream);
                 if (failure.isPresent()) {
-                    console.say("  stream " + Messages.of(stream.name()) + " was not created: "
-                            + Messages.sentence(failure.get()));
+                    console.say("  stream " + Messages.quote(stream.name()) + " was not created: "
+                            + Messages.sanitizeSentence(failure.get()));
                     allExist = false;
                 }
             }
@@ -74,8 +74,8 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
 
     private Optional<JetStreamApiError> requestCreation(ClusterQuery account, StreamSpec stream) throws QueryFault {
         String subject = "$JS.API.STREAM.CREATE." + stream.name().text();
-        ClusterQuery.Reply reply =
-                account.ask(subject, StreamRequest.of(stream, topology.source().tags(stream)), REQUEST_TIMEOUT);
+        ClusterQuery.Reply reply = account.ask(
+                subject, StreamRequest.of(stream, topology.source().placementTags(stream)), REQUEST_TIMEOUT);
         return reply instanceof ClusterQuery.Reply.Answer ? reply.error() : Optional.of(NO_RESPONSE);
     }
 }

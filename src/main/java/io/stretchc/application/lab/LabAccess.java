@@ -11,9 +11,9 @@ import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.driver.LabDriver;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,19 +43,19 @@ public final class LabAccess implements LocalCluster {
     }
 
     /** Returns the credentials for a cluster of a lab, with the addresses of its servers and running standbys. */
-    public static Logins loginsTo(LabState lab, LabState.Cluster cluster) {
-        Set<LocalServer> running = Processes.of(lab.servers()).keySet();
+    public static ClusterConnectionSettings loginsTo(LabState lab, LabState.Cluster cluster) {
+        Set<LocalServer> running = Processes.findRunning(lab.servers()).keySet();
         List<String> urls = lab.servers().stream()
                 .filter(server -> server.cluster().equals(cluster.name()))
                 .filter(server -> server.role() == Role.SERVER || running.contains(server))
                 .map(LocalServer::url)
                 .toList();
-        var accounts = new TreeMap<String, Login>();
+        var accounts = new TreeMap<String, ConnectionSettings>();
         for (String account : cluster.accounts()) {
-            accounts.put(account, new Login(urls, cluster.userIn(account), lab.password()));
+            accounts.put(account, new ConnectionSettings(urls, cluster.userIn(account), lab.password()));
         }
-        var system = new Login(urls, cluster.userIn(cluster.system()), lab.password());
-        return new Logins(system, accounts, "the lab " + Messages.of(lab.name()));
+        var system = new ConnectionSettings(urls, cluster.userIn(cluster.systemAccount()), lab.password());
+        return new ClusterConnectionSettings(system, accounts, "the lab " + Messages.quote(lab.name()));
     }
 
     @Override
@@ -75,21 +75,23 @@ public final class LabAccess implements LocalCluster {
 
     @Override
     public Optional<Path> findAppliedTopology() {
-        return Optional.of(home.topology(lab.name())).filter(Files::isRegularFile);
+        return Optional.of(home.topologyCopy(lab.name())).filter(Files::isRegularFile);
     }
 
     @Override
-    public Logins logins(Collection<String> plannedAccounts) {
+    public ClusterConnectionSettings logins(Collection<String> plannedAccounts) {
         LabState.Cluster backbone = lab.backbone();
         var accounts = new TreeSet<>(backbone.accounts());
         accounts.addAll(plannedAccounts);
         return loginsTo(
-                lab, new LabState.Cluster(backbone.name(), backbone.user(), backbone.system(), List.copyOf(accounts)));
+                lab,
+                new LabState.Cluster(
+                        backbone.name(), backbone.userPrefix(), backbone.systemAccount(), List.copyOf(accounts)));
     }
 
     @Override
     public String substitutePassword(String configuration) {
-        return lab.filled(configuration);
+        return lab.substitutePassword(configuration);
     }
 
     @Override
@@ -104,6 +106,6 @@ public final class LabAccess implements LocalCluster {
 
     @Override
     public void completeChange(Console console, LiveTopology topology, Path file) throws LocalServerException {
-        new LabChange(console, lab).end(topology, file);
+        new LabChange(console, lab).finish(topology, file);
     }
 }

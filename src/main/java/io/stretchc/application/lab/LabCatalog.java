@@ -10,8 +10,8 @@ import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +36,9 @@ public record LabCatalog(LabHome home) {
             return selectOnly(home.all());
         }
         LabName parsed = LabName.parse(name)
-                .orElseThrow(() -> LocalServerException.invalid(Messages.of(name) + " is not the name of a lab."));
+                .orElseThrow(() -> LocalServerException.invalid(Messages.quote(name) + " is not the name of a lab."));
         return home.find(parsed)
-                .orElseThrow(() -> LocalServerException.invalid("There is no lab " + Messages.of(name)
+                .orElseThrow(() -> LocalServerException.invalid("There is no lab " + Messages.quote(name)
                         + " on this machine; `stretchc lab status` lists all labs."));
     }
 
@@ -56,7 +56,8 @@ public record LabCatalog(LabHome home) {
         }
         if (candidates.size() > 1) {
             throw LocalServerException.invalid("There are several labs, "
-                    + Messages.all(candidates.stream().map(LabState::name).toList()) + "; choose one with `--lab`.");
+                    + Messages.quoteAll(candidates.stream().map(LabState::name).toList())
+                    + "; choose one with `--lab`.");
         }
         return candidates.get(0);
     }
@@ -83,7 +84,7 @@ public record LabCatalog(LabHome home) {
     }
 
     private static boolean isRunning(LabState lab) {
-        return !Processes.of(lab.servers()).isEmpty();
+        return !Processes.findRunning(lab.servers()).isEmpty();
     }
 
     private static Set<ServerName> backboneMemberNames(LabState lab) {

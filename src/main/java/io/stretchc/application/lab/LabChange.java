@@ -12,7 +12,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
-import io.stretchc.lab.process.LabPlan;
+import io.stretchc.lab.process.LabSpec;
 import io.stretchc.lab.process.LabState;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ public record LabChange(Console console, LabState lab) {
      */
     public void begin(LiveTopology topology, Path file) throws LocalServerException {
         var compiler = new ConfigCompiler(Resources.templates());
-        var spec = new LabPlan(
+        var spec = new LabSpec(
                 lab.name(),
                 file.toAbsolutePath().normalize(),
                 topology.topology(),
@@ -33,16 +33,16 @@ public record LabChange(Console console, LabState lab) {
                 lab.distance(),
                 this::binaryFor,
                 compiler::compile,
-                LabKeys.fresh());
+                LabKeys.generate());
         try (Lab openLab = open()) {
             openLab.changeTopology(spec);
         }
     }
 
     /** Records that all servers now run the topology. */
-    public void end(LiveTopology topology, Path file) throws LocalServerException {
+    public void finish(LiveTopology topology, Path file) throws LocalServerException {
         try (Lab openLab = open()) {
-            settle(console, openLab, file.toString(), topology.topology());
+            recordRunningTopology(console, openLab, file.toString(), topology.topology());
         }
     }
 
@@ -50,7 +50,7 @@ public record LabChange(Console console, LabState lab) {
      * Keeps a copy of the topology that a lab runs, against which {@code plan} computes later changes. A topology from
      * standard input cannot be read again, and is not kept.
      */
-    public static void settle(Console console, Lab lab, String file, ResolvedTopology topology)
+    public static void recordRunningTopology(Console console, Lab lab, String file, ResolvedTopology topology)
             throws LocalServerException {
         String text =
                 file.equals("-") ? null : SourceText.read(file, console.in()).text();

@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.Processes;
-import io.stretchc.lab.process.Distance;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
-import io.stretchc.render.Columns;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
+import io.stretchc.render.TextTable;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class LabView {
     private record LabJson(
             @JsonProperty("name") String name,
             @JsonProperty("topology") Path topology,
-            @JsonProperty("distance") Optional<Distance> distance,
+            @JsonProperty("distance") Optional<WanProfile> distance,
             @JsonProperty("servers") List<ServerJson> servers,
             @JsonProperty("cuts") List<List<String>> partitions) {}
 
@@ -56,28 +56,28 @@ public final class LabView {
     }
 
     private static String text(LabState lab, Screen screen) {
-        Map<LocalServer, ProcessHandle> running = Processes.of(lab.servers());
-        var text = new StringBuilder(Messages.text(
+        Map<LocalServer, ProcessHandle> running = Processes.findRunning(lab.servers());
+        var text = new StringBuilder(Messages.format(
                 "lab %s: %s [server runs|servers run], made from %s", lab.name(), running.size(), lab.topology()));
         text.append('\n');
-        Distance distance = lab.distance();
+        WanProfile distance = lab.distance();
         if (distance != null) {
             text.append("distance between sites: " + distance.text() + "; clients: "
                     + String.join(" ", lab.clientCommandPrefix()) + " COMMAND\n");
         }
-        Columns table = screen.table().add("server", "role", "site", "version", "state", "pid", "address");
+        TextTable table = screen.newTable().addRow("server", "role", "site", "version", "state", "pid", "address");
         for (LocalServer server : listedServers(lab.servers(), running.keySet())) {
             ProcessHandle process = running.get(server);
-            table.add(
+            table.addRow(
                     server.name().text(),
                     server.role().title(),
-                    server.place(),
+                    server.location(),
                     server.version().toString(),
                     process == null ? "stopped" : "running",
                     process == null ? "-" : Long.toString(process.pid()),
                     server.host() + ":" + server.client());
         }
-        text.append(table.text("  "));
+        text.append(table.render("  "));
         describePartitions(lab, running.keySet()).forEach(line -> text.append("cut: " + line + "\n"));
         return text.toString();
     }
@@ -100,7 +100,7 @@ public final class LabView {
     private static List<String> describePartitions(LabState lab, Collection<LocalServer> running) {
         Set<String> runningLabels = running.stream().map(LocalServer::label).collect(Collectors.toSet());
         var unreachablePeers = new TreeMap<String, TreeSet<String>>();
-        for (List<String> pair : lab.cuts()) {
+        for (List<String> pair : lab.partitions()) {
             if (runningLabels.containsAll(pair)) {
                 unreachablePeers
                         .computeIfAbsent(pair.get(0), unused -> new TreeSet<>())
@@ -128,7 +128,7 @@ public final class LabView {
     }
 
     private static LabJson toJson(LabState lab) {
-        Map<LocalServer, ProcessHandle> running = Processes.of(lab.servers());
+        Map<LocalServer, ProcessHandle> running = Processes.findRunning(lab.servers());
         return new LabJson(
                 lab.name().text(),
                 lab.topology(),
@@ -136,7 +136,7 @@ public final class LabView {
                 lab.servers().stream()
                         .map(server -> toJson(server, running.get(server)))
                         .toList(),
-                lab.cuts());
+                lab.partitions());
     }
 
     private static ServerJson toJson(LocalServer server, @Nullable ProcessHandle process) {

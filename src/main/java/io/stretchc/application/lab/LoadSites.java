@@ -7,7 +7,7 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.lab.load.LoadSite;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.nats.Login;
+import io.stretchc.nats.ConnectionSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,20 +19,21 @@ public final class LoadSites {
     private LoadSites() {}
 
     /** Uses the sites of the lab, or else those of the topology. If neither knows the addresses, they form one site. */
-    public static List<LoadSite> of(Optional<LabState> lab, @Nullable ResolvedTopology topology, Login credentials) {
+    public static List<LoadSite> of(
+            Optional<LabState> lab, @Nullable ResolvedTopology topology, ConnectionSettings credentials) {
         var urlsBySite = new TreeMap<String, List<String>>();
         if (lab.isPresent()) {
             for (LocalServer server : Lab.members(lab.get())) {
                 if (server.cluster().equals(lab.get().backbone().name())) {
                     urlsBySite
-                            .computeIfAbsent(server.place(), unused -> new ArrayList<>())
+                            .computeIfAbsent(server.location(), unused -> new ArrayList<>())
                             .add(server.url());
                 }
             }
         } else if (topology != null) {
             ClusterModel cluster = topology.backbone();
             for (ServerModel server : cluster.servers()) {
-                String url = cluster.url(server);
+                String url = cluster.clientUrl(server);
                 String site =
                         server.site() == null ? cluster.name() : server.site().text();
                 if (credentials.urls().contains(url)) {

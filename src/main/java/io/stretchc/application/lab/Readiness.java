@@ -2,7 +2,7 @@ package io.stretchc.application.lab;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveCluster;
-import io.stretchc.cluster.observe.Expected;
+import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -12,12 +12,12 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
-import io.stretchc.lab.process.Distance;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabState;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
 import java.time.Duration;
@@ -87,7 +87,7 @@ public final class Readiness {
     }
 
     /** The timeouts are short, because an observation that misses a server is repeated. */
-    private static Timeouts timeouts(@Nullable Distance distance) {
+    private static Timeouts timeouts(@Nullable WanProfile distance) {
         Duration quietPeriod = distance == null ? QUIET_PERIOD : QUIET_PERIOD.plus(distance.roundTrip());
         return new Timeouts(quietPeriod, Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(8), 4);
     }
@@ -153,7 +153,7 @@ public final class Readiness {
                 }
             }
             if (console.clock().now().isAfter(deadline)) {
-                throw LocalServerException.unreachable("Cluster " + Messages.of(cluster.name())
+                throw LocalServerException.unreachable("Cluster " + Messages.quote(cluster.name())
                         + " did not become ready in time. What did not come true: " + observation.unmetCondition
                         + ". The lab keeps running. See `stretchc lab status` and `stretchc lab logs`, or end it with"
                         + " `stretchc lab down`.");
@@ -188,19 +188,19 @@ public final class Readiness {
         }
     }
 
-    private static Expected expected(LabState.Cluster cluster, List<LocalServer> servers) {
+    private static ExpectedCluster expected(LabState.Cluster cluster, List<LocalServer> servers) {
         var sites = new TreeMap<ServerName, SiteName>();
         for (LocalServer server : servers) {
             sites.put(server.name(), server.site() == null ? new SiteName(cluster.name()) : server.site());
         }
-        return new Expected(null, sites);
+        return new ExpectedCluster(null, sites);
     }
 
     /** Checks the conditions in the order in which a starting cluster meets them. */
     private Observation evaluate(ClusterSnapshot snapshot, List<ServerName> names) {
         var running = new ServerCondition.Running(names);
         if (!running.holds(snapshot)) {
-            return new Observation(snapshot, running.open(snapshot), null);
+            return new Observation(snapshot, running.describeUnmet(snapshot), null);
         }
         List<String> unreachableClusters = gatewayClusters.stream()
                 .filter(cluster -> snapshot.servers().stream()
@@ -209,11 +209,13 @@ public final class Readiness {
         if (!unreachableClusters.isEmpty()
                 && snapshot.cluster().equals(lab.state().backbone().name())) {
             return new Observation(
-                    snapshot, "the gateway to the cluster " + Messages.all(unreachableClusters) + " is open", null);
+                    snapshot,
+                    "the gateway to the cluster " + Messages.quoteAll(unreachableClusters) + " is open",
+                    null);
         }
-        var hasMetaLeader = new MetaCondition.MetaLed();
+        var hasMetaLeader = new MetaCondition.MetaLeaderElected();
         if (!hasMetaLeader.holds(snapshot)) {
-            return new Observation(snapshot, hasMetaLeader.sentence(), null);
+            return new Observation(snapshot, hasMetaLeader.describe(), null);
         }
         List<ServerName> voters = snapshot.voters().stream()
                 .filter(server -> server.jetstream() != ServerState.JetStream.DISABLED)
@@ -223,7 +225,7 @@ public final class Readiness {
         var current = new MetaCondition.MetaCurrent(voters);
         for (ServerName voter : voters) {
             if (!current.holds(snapshot, voter)) {
-                return new Observation(snapshot, current.open(snapshot), voter);
+                return new Observation(snapshot, current.describeUnmet(snapshot), voter);
             }
         }
         return new Observation(snapshot, unmetStreamCondition(snapshot, names), null);
@@ -233,20 +235,20 @@ public final class Readiness {
     private static String unmetStreamCondition(ClusterSnapshot snapshot, List<ServerName> names) {
         for (StreamState stream : snapshot.streams()) {
             // Without a reachable quorum, waiting for a stream does not help.
-            if (stream.members().stream().noneMatch(member -> member.on(names))
+            if (stream.members().stream().noneMatch(member -> member.isAnyOf(names))
                     || !hasReachableQuorum(stream, snapshot)) {
                 continue;
             }
-            String title = "the stream " + Messages.of(stream.account() + "/" + stream.name());
+            String title = "the stream " + Messages.quote(stream.account() + "/" + stream.name());
             if (stream.now().leader() == null) {
                 return title + " has a leader";
             }
             List<String> behind = stream.members().stream()
-                    .filter(member -> !member.keepsUp() && member.on(names))
+                    .filter(member -> !member.keepsUp() && member.isAnyOf(names))
                     .map(Member::label)
                     .toList();
             if (!behind.isEmpty()) {
-                return title + " is current on " + Messages.all(behind);
+                return title + " is current on " + Messages.quoteAll(behind);
             }
         }
         return "";
@@ -261,14 +263,14 @@ public final class Readiness {
     }
 
     private void checkStillRunning(List<LocalServer> servers) throws LocalServerException {
-        Set<LocalServer> running = Processes.of(servers).keySet();
+        Set<LocalServer> running = Processes.findRunning(servers).keySet();
         for (LocalServer server : servers) {
             if (!running.contains(server)) {
                 var log = new StringBuilder();
-                Lab.log(server, LOG_LINES_IN_MESSAGE)
-                        .forEach(line -> log.append("\n  ").append(Messages.sentence(line)));
+                Lab.tailLog(server, LOG_LINES_IN_MESSAGE)
+                        .forEach(line -> log.append("\n  ").append(Messages.sanitizeSentence(line)));
                 throw LocalServerException.unreachable(
-                        "Server " + Messages.of(server.name()) + " ended. The last lines of its log:" + log);
+                        "Server " + Messages.quote(server.name()) + " ended. The last lines of its log:" + log);
             }
         }
     }
@@ -278,12 +280,12 @@ public final class Readiness {
         List<ServerName> removed = servers.stream()
                 .filter(lab::hasRunBefore)
                 .map(LocalServer::name)
-                .filter(name -> !snapshot.meta().counts(name))
+                .filter(name -> !snapshot.meta().hasMember(name))
                 .toList();
         if (!removed.isEmpty()) {
             boolean single = removed.size() == 1;
             throw LocalServerException.unreachable(
-                    Messages.all(removed) + (single ? " runs, but was" : " run, but were")
+                    Messages.quoteAll(removed) + (single ? " runs, but was" : " run, but were")
                             + " removed from the meta group, probably by a recovery."
                             + " `stretchc status` says how to bring " + (single ? "it" : "them") + " back.");
         }
@@ -294,13 +296,13 @@ public final class Readiness {
      * responses. It becomes a current peer only after a restart.
      */
     private void restart(List<LocalServer> servers, ServerName stalePeer) throws LocalServerException {
-        console.say("  restarting " + Messages.of(stalePeer)
+        console.say("  restarting " + Messages.quote(stalePeer)
                 + ": it runs, but has not become a current member of the meta group. This can"
                 + " happen when the machine is busy.");
         List<LocalServer> matching = servers.stream()
                 .filter(server -> server.name().equals(stalePeer))
                 .toList();
-        Processes.end(matching.get(0));
+        Processes.terminate(matching.get(0));
         lab.start(matching);
     }
 }

@@ -5,8 +5,8 @@ import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.BackupSearch;
 import io.stretchc.backups.store.StoredBackup;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
@@ -29,7 +29,8 @@ import java.util.stream.StreamSupport;
  * that is complete and that the running version can restore. It reports the backups that it skips.
  */
 final class PlanBackups {
-    private static final Comparator<BackupSearch.Found> NEWEST_FIRST = Comparator.comparing(BackupSearch.Found::made)
+    private static final Comparator<BackupSearch.Candidate> NEWEST_FIRST = Comparator.comparing(
+                    BackupSearch.Candidate::createdAt)
             .reversed()
             .thenComparing(found -> found.backup().directory());
 
@@ -62,14 +63,14 @@ final class PlanBackups {
                 skipped);
     }
 
-    private Map<StreamId, List<BackupSearch.Found>> findCandidates(PlanInput input) throws BackupException {
-        var candidates = new TreeMap<StreamId, List<BackupSearch.Found>>();
-        for (BackupSearch.Found found : BackupSearch.below(directory)) {
+    private Map<StreamId, List<BackupSearch.Candidate>> findCandidates(PlanInput input) throws BackupException {
+        var candidates = new TreeMap<StreamId, List<BackupSearch.Candidate>>();
+        for (BackupSearch.Candidate found : BackupSearch.findBelow(directory)) {
             String account = accountOf(found, input);
-            if (!found.fault().isEmpty()) {
-                skip(found.fault());
+            if (!found.problem().isEmpty()) {
+                skip(found.problem());
             } else if (account.isEmpty()) {
-                skip("The backup in " + Messages.of(found.backup().directory())
+                skip("The backup in " + Messages.quote(found.backup().directory())
                         + " does not say which account it belongs to; put it into a directory with the name of the"
                         + " account.");
             } else if (!hasReplica(input, account, found.stream())) {
@@ -83,7 +84,7 @@ final class PlanBackups {
 
     private static boolean hasReplica(PlanInput input, String account, String name) {
         return input.snapshot().stream(account, name)
-                .filter(stream -> !stream.now().copies().isEmpty())
+                .filter(stream -> !stream.now().replicas().isEmpty())
                 .isPresent();
     }
 
@@ -93,17 +94,17 @@ final class PlanBackups {
         skipped.add(reason);
     }
 
-    private Optional<Backup> checkUsable(BackupSearch.Found found, ServerVersion version) {
+    private Optional<Backup> checkUsable(BackupSearch.Candidate found, ServerVersion version) {
         try {
-            StoredBackup.Whole checked = found.backup().check();
-            Optional<String> refusal = checked.refusal(version);
+            StoredBackup.Verified checked = found.backup().verify();
+            Optional<String> refusal = checked.whyNotRestorable(version);
             if (refusal.isPresent()) {
                 skip(refusal.get());
                 return Optional.empty();
             }
             BackupManifest.State counts = checked.file().counts();
             String takenAt = checked.manifest()
-                    .map(BackupManifest::taken)
+                    .map(BackupManifest::createdAt)
                     .map(Instant::toString)
                     .orElse("");
             return Optional.of(new Backup(
@@ -117,7 +118,7 @@ final class PlanBackups {
         } catch (BackupException e) {
             skip(e.getMessage());
         } catch (IOException e) {
-            skip("The backup in " + Messages.of(found.backup().directory()) + " cannot be read.");
+            skip("The backup in " + Messages.quote(found.backup().directory()) + " cannot be read.");
         }
         return Optional.empty();
     }
@@ -135,9 +136,9 @@ final class PlanBackups {
      * Returns the account that the manifest or the enclosing directory names, if the topology or the cluster has it. A
      * backup that names none belongs to the only account, if there is just one. Otherwise, the result is empty.
      */
-    private static String accountOf(BackupSearch.Found found, PlanInput input) {
+    private static String accountOf(BackupSearch.Candidate found, PlanInput input) {
         String named = found.account();
-        List<String> declared = input.topology().backbone().access().served();
+        List<String> declared = input.topology().backbone().access().clientAccountNames();
         if (declared.contains(named)
                 || input.snapshot().streams().stream()
                         .anyMatch(stream -> stream.account().equals(named))) {

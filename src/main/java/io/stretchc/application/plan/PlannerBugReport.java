@@ -1,7 +1,7 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.cluster.status.NextStep;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.recovery.simulate.Violation;
@@ -18,10 +18,10 @@ final class PlannerBugReport {
     static List<String> lines(UnsafePlanException bug) {
         var lines = new ArrayList<String>();
         lines.add("stretchc: this is a bug in stretchc, not in your input. Its plan to "
-                + Messages.of(bug.plan().scenario().title()) + " violates a safety rule, so the plan is not shown.");
+                + Messages.quote(bug.plan().scenario().title()) + " violates a safety rule, so the plan is not shown.");
         for (Violation violation : bug.violations()) {
-            lines.add("  " + violation.law() + ", " + locate(violation, bug.plan()) + ": "
-                    + Messages.sentence(violation.sentence()));
+            lines.add("  " + violation.rule() + ", " + locate(violation, bug.plan()) + ": "
+                    + Messages.sanitizeSentence(violation.sentence()));
         }
         lines.add(REQUEST);
         return lines;
@@ -30,14 +30,14 @@ final class PlannerBugReport {
     /** Returns the report as a step of {@code status}, which must still show the state of the cluster. */
     static NextStep asNextStep(UnsafePlanException bug) {
         return NextStep.manual("No plan can be recommended, because of a bug in stretchc: its plan to "
-                + Messages.of(bug.plan().scenario().title()) + " violates the safety rule "
-                + bug.violations().get(0).law() + ". " + REQUEST);
+                + Messages.quote(bug.plan().scenario().title()) + " violates the safety rule "
+                + bug.violations().get(0).rule() + ". " + REQUEST);
     }
 
     private static String locate(Violation violation, Plan plan) {
         if (violation.step() >= plan.steps().size()) {
             return "the end";
         }
-        return "step " + Messages.of(plan.steps().get(violation.step()).id().text());
+        return "step " + Messages.quote(plan.steps().get(violation.step()).id().text());
     }
 }

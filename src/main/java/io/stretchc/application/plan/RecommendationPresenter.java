@@ -4,12 +4,12 @@ import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.NextStep;
-import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.FailureScope;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * @param commandArguments what every command for this cluster ends with: the topology file and the connection options
  */
 public record RecommendationPresenter(
-        Console console, PlanVerifier verifier, ConfigChangePlanner change, Answers answers, String commandArguments)
-        implements PlanMaking.Goal {
+        Console console, PlanVerifier verifier, ConfigChangeGoal change, Answers answers, String commandArguments)
+        implements PlanCreator.Goal {
     private static final Logger LOG = LoggerFactory.getLogger(RecommendationPresenter.class);
 
     /**
@@ -54,17 +54,17 @@ public record RecommendationPresenter(
      * Returns the next steps for {@code status}. There are none while the observation is incomplete or two processes
      * share a name; the status says what to do about those.
      */
-    public static List<NextStep> next(
+    public static List<NextStep> nextSteps(
             Console console, LiveTopology topology, ClusterSnapshot snapshot, String commandArguments) {
         if (!snapshot.unheard().isEmpty()
-                || !topology.census(snapshot).doubles().isEmpty()) {
+                || !topology.census(snapshot).duplicates().isEmpty()) {
             return List.of();
         }
         // These plans are never shown or written, so they need no file name and no fingerprint.
         var input = new PlanInput(topology.topology(), new Plan.Source("", topology.hash()), snapshot, "", null);
-        Console quiet = console.quiet();
+        Console quiet = console.withoutMessages();
         var presenter = new RecommendationPresenter(
-                quiet, new PlanVerifier(), ConfigChangePlanner.withDefaults(quiet), Answers.NONE, commandArguments);
+                quiet, new PlanVerifier(), ConfigChangeGoal.withDefaults(quiet), Answers.NONE, commandArguments);
         try {
             return presenter.toNextSteps(decide(presenter.selectorFor(topology, input)));
         } catch (UnsafePlanException bug) {
@@ -80,11 +80,11 @@ public record RecommendationPresenter(
         ScenarioSelector selector = selectorFor(topology, input);
         if (!answers.lost().isEmpty()) {
             LOG.debug("The operator declared {} permanently lost", answers.lost());
-            return selector.planPermanentLoss(FailureScope.named(answers.lost()));
+            return selector.planPermanentLoss(FailureScope.encode(answers.lost()));
         }
         if (!answers.away().isEmpty()) {
             LOG.debug("The operator expects {} to return", answers.away());
-            return selector.planTemporaryLoss(FailureScope.named(answers.away()));
+            return selector.planTemporaryLoss(FailureScope.encode(answers.away()));
         }
         Recommendation recommendation = decide(selector);
         if (recommendation instanceof Proposal proposal) {
@@ -117,7 +117,7 @@ public record RecommendationPresenter(
 
     /** Asks on a terminal. Without an answer, refuses and names the command for each. */
     private PlanResult ask(LossQuestion question) {
-        if (console.asks()) {
+        if (console.isInteractive()) {
             String answer =
                     console.ask(describe(question) + promptFor(question)).toLowerCase(Locale.ROOT);
             if (answer.equals("lost")) {
@@ -148,7 +148,7 @@ public record RecommendationPresenter(
     }
 
     private static String describe(LossQuestion question) {
-        return Messages.of(question.unreachable()) + " does not answer, and no look can show whether it comes back.";
+        return Messages.quote(question.unreachable()) + " does not answer, and no look can show whether it comes back.";
     }
 
     private List<NextStep> toNextSteps(Recommendation recommendation) {
@@ -194,7 +194,8 @@ public record RecommendationPresenter(
     }
 
     private String describe(Refusal refusal) {
-        return refusal.sentence() + " " + refusal.typed(commandArguments).wayOut();
+        return refusal.problem() + " "
+                + refusal.withCommandArguments(commandArguments).remedy();
     }
 
     private static NextStep manualStep(String text, Refusal refusal) {
@@ -203,7 +204,7 @@ public record RecommendationPresenter(
     }
 
     private String planCommand(String option, SiteName scope) {
-        return planCommand(option + " " + ShownWord.of(scope.text()) + " ");
+        return planCommand(option + " " + DisplayedArgument.quote(scope.text()) + " ");
     }
 
     private String planCommand(String options) {

@@ -17,7 +17,7 @@ public final class RecoveryPreviews {
     private RecoveryPreviews() {}
 
     /** Returns the survival table, and the plan for each site whose loss needs a recovery. */
-    public static List<ConfigFile> files(ResolvedTopology topology) {
+    public static List<ConfigFile> renderFiles(ResolvedTopology topology) {
         String directory = topology.backbone().directory();
         SiteLossTables.WithPlans forecast = SiteLossTables.withPlans(topology);
         var files = new ArrayList<ConfigFile>();

@@ -1,6 +1,6 @@
 package io.stretchc.application.session;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.nio.file.FileAlreadyExistsException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +19,8 @@ public final class CommandExitException extends RuntimeException {
     }
 
     /** Creates the exception for a file or directory that could not be written. */
-    public static CommandExitException unwritten(@Nullable Object file, Exception reason) {
-        String name = Messages.of(String.valueOf(file));
+    public static CommandExitException cannotWrite(@Nullable Object file, Exception reason) {
+        String name = Messages.quote(String.valueOf(file));
         return reason instanceof FileAlreadyExistsException
                 ? new CommandExitException(ExitCode.REFUSED, name + " exists already; name another file.")
                 : new CommandExitException(

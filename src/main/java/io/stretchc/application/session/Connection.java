@@ -1,9 +1,9 @@
 package io.stretchc.application.session;
 
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.nats.Logins;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,12 +31,12 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     }
 
     /** Formats the options, each after a space, for a suggested command to the same cluster. Passwords are omitted. */
-    public String typed() {
+    public String toArguments() {
         var arguments = new StringBuilder();
         new TreeMap<>(options)
                 .forEach((option, value) -> arguments.append(" " + option.flag() + " " + withoutSecret(option, value)));
-        accountContexts.forEach(
-                (account, context) -> arguments.append(" --account-context " + ShownWord.of(account + "=" + context)));
+        accountContexts.forEach((account, context) ->
+                arguments.append(" --account-context " + DisplayedArgument.quote(account + "=" + context)));
         return arguments + (tlsFirst ? " --tlsfirst" : "");
     }
 
@@ -56,29 +56,32 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     private static String toNatsCliArgument(ConnectionOption option, String value) {
         return switch (option) {
             case TLS_NAME, LAB -> ""; // the nats CLI has no such options
-            case PASSWORD_ENV -> " --password \"$" + ShownWord.of(value) + "\"";
-            case PASSWORD_FILE -> " --password \"$(cat " + ShownWord.of(value) + ")\"";
+            case PASSWORD_ENV -> " --password \"$" + DisplayedArgument.quote(value) + "\"";
+            case PASSWORD_FILE -> " --password \"$(cat " + DisplayedArgument.quote(value) + ")\"";
             default -> " " + option.flag() + " " + withoutSecret(option, value);
         };
     }
 
     private static String withoutSecret(ConnectionOption option, String value) {
         return switch (option) {
-            case SERVER -> ShownWord.of(value.replaceAll("(^|,|://)[^/,]*@", "$1"));
+            case SERVER -> DisplayedArgument.quote(value.replaceAll("(^|,|://)[^/,]*@", "$1"));
             case PASSWORD -> "...";
-            default -> ShownWord.of(value);
+            default -> DisplayedArgument.quote(value);
         };
     }
 
     /** Finds the credentials for the system account, and for as many other accounts as possible. */
-    public Logins logins(Console console, @Nullable ResolvedTopology topology) throws CredentialsException {
+    public ClusterConnectionSettings findLogins(Console console, @Nullable ResolvedTopology topology)
+            throws CredentialsException {
         console.waits("the answers of the servers");
-        Logins logins =
+        ClusterConnectionSettings logins =
                 new LoginSearch(this, console.environment(), topology).find(findLocalCluster(console, topology));
         // Login.toString() shows the addresses and the kind of credentials, but no secret.
         LOG.debug("System account: {}, from {}", logins.system(), logins.origin());
         logins.accounts().forEach((account, login) -> LOG.debug("Account {}: {}", account, login));
-        logins.wanting().keySet().forEach(account -> LOG.debug("Account {}: no credentials found", account));
+        logins.missingCredentialHints()
+                .keySet()
+                .forEach(account -> LOG.debug("Account {}: no credentials found", account));
         return logins;
     }
 

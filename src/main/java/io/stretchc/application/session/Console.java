@@ -87,7 +87,7 @@ public record Console(
     /** Prints a message, wrapped to the width of the terminal. */
     @Override
     public void say(@Nullable String line) {
-        err().println(messageScreen().lines(String.valueOf(line)));
+        err().println(messageScreen().wrapLines(String.valueOf(line)));
     }
 
     /** Sets what the command is waiting for, until the next output. */
@@ -116,7 +116,7 @@ public record Console(
     }
 
     /** Prints an error message, and returns the exit code for the caller to return. */
-    public ExitCode end(ExitCode exit, @Nullable String message) {
+    public ExitCode fail(ExitCode exit, @Nullable String message) {
         say("stretchc: " + message);
         return exit;
     }
@@ -133,13 +133,13 @@ public record Console(
     }
 
     /** Returns whether both streams are terminals, so that the operator can be prompted. */
-    public boolean asks() {
+    public boolean isInteractive() {
         return terminal.out() && terminal.err();
     }
 
     /** Prompts the operator, and returns the answer; empty if there is no input. */
     public String ask(String question) {
-        err().print(messageScreen().lines(question));
+        err().print(messageScreen().wrapLines(question));
         err().flush();
         waitIndicator.suspend();
         var bytes = new ByteArrayOutputStream();
@@ -156,16 +156,16 @@ public record Console(
     }
 
     /** Returns a console that discards messages. */
-    public Console quiet() {
-        return to(out, new PrintWriter(Writer.nullWriter()));
+    public Console withoutMessages() {
+        return withStreams(out, new PrintWriter(Writer.nullWriter()));
     }
 
     /** Returns a console that writes to other streams, which are not terminals. */
-    public Console to(PrintWriter results, PrintWriter messages) {
+    public Console withStreams(PrintWriter results, PrintWriter messages) {
         return new Console(results, messages, in, environment, Terminal.NONE, colour, localClusters, clock);
     }
 
-    public Console uncoloured() {
+    public Console withoutColour() {
         return new Console(out, err, in, environment, terminal, Terminal.NONE, localClusters, clock, waitIndicator);
     }
 }

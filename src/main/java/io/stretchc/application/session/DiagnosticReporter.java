@@ -92,7 +92,7 @@ public record DiagnosticReporter(boolean strict, Path outputDirectory) {
         Path fileName = Path.of(file.source().name()).getFileName();
         Set<String> newerCodes = new OutputDirectory(
                         outputDirectory.resolve(topology.backbone().name()), String.valueOf(fileName))
-                .newer();
+                .warningsAddedSinceCompile();
         return warningCodes(file).stream().filter(newerCodes::contains).collect(Collectors.toSet());
     }
 

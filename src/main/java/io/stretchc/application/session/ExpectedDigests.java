@@ -45,7 +45,7 @@ public final class ExpectedDigests {
         List<ServerModel> mismatched = cluster.servers().stream()
                 .filter(servers)
                 .filter(server -> reportedDigest(server, snapshot)
-                        .filter(digest -> !digest.equals(digests.get(server.file())))
+                        .filter(digest -> !digest.equals(digests.get(server.configPath())))
                         .isPresent())
                 .toList();
         if (!mismatched.isEmpty()) {
@@ -53,7 +53,7 @@ public final class ExpectedDigests {
             for (ServerModel server : mismatched) {
                 reportedDigest(server, snapshot)
                         .filter(digest -> digest.equals(podDigests.get(server.name())))
-                        .ifPresent(digest -> digests.put(server.file(), digest));
+                        .ifPresent(digest -> digests.put(server.configPath(), digest));
             }
         }
         return digests;

@@ -1,7 +1,7 @@
 package io.stretchc.application.session;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ public final class GitFile {
     static byte[] read(String name, int limit) throws IOException {
         String object = name.substring(PREFIX.length());
         if (object.startsWith("-") || object.indexOf(':') < 1) {
-            throw new IOException("it is not of the form " + Messages.of("git:REV:path"));
+            throw new IOException("it is not of the form " + Messages.quote("git:REV:path"));
         }
         return runGit(List.of("cat-file", "blob", object), limit);
     }
@@ -57,11 +57,11 @@ public final class GitFile {
             String errors = new String(err.readNBytes(1000), StandardCharsets.UTF_8);
             if (git.waitFor() != 0) {
                 String firstLine = errors.lines().findFirst().orElse("git failed");
-                throw new IOException("git says " + Messages.of(firstLine.replaceFirst("^fatal: ", "")));
+                throw new IOException("git says " + Messages.quote(firstLine.replaceFirst("^fatal: ", "")));
             }
             return bytes;
         } catch (InterruptedException e) {
-            throw Threads.interrupted(new IOException("it was interrupted", e));
+            throw Threads.restoreInterrupt(new IOException("it was interrupted", e));
         }
     }
 }

@@ -4,13 +4,13 @@ import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,16 +24,16 @@ import java.util.concurrent.ExecutorService;
 public final class LiveAccounts implements Accounts, AutoCloseable {
     private static final int MAX_CONCURRENT_CONNECTS = 8;
 
-    private final Logins logins;
+    private final ClusterConnectionSettings logins;
     private final TreeMap<String, CompletableFuture<ClusterQuery>> queries = new TreeMap<>();
     private final TreeMap<String, Transfer> transfers = new TreeMap<>();
     private final Map<List<String>, Greetings> greetingsByUrls = new HashMap<>();
 
-    public LiveAccounts(Logins logins) {
+    public LiveAccounts(ClusterConnectionSettings logins) {
         this.logins = logins;
     }
 
-    public boolean reaches(String account) {
+    public boolean hasCredentials(String account) {
         return logins.accounts().containsKey(account);
     }
 
@@ -41,15 +41,15 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
      * Returns the INFO greetings at the addresses of a login. Logins with the same addresses share them, so that an
      * unreachable address costs its timeout only once.
      */
-    public synchronized Greetings greetings(Login login) {
-        return greetingsByUrls.computeIfAbsent(login.urls(), Greetings::at);
+    public synchronized Greetings greetings(ConnectionSettings login) {
+        return greetingsByUrls.computeIfAbsent(login.urls(), Greetings::collect);
     }
 
     /** Starts to connect to these accounts concurrently, and returns at once. */
     public synchronized void open(Collection<String> accounts) {
         ExecutorService threads = Threads.pool("account", MAX_CONCURRENT_CONNECTS);
         for (String account : accounts) {
-            Login login = logins.accounts().get(account);
+            ConnectionSettings login = logins.accounts().get(account);
             if (login != null && !queries.containsKey(account)) {
                 var query = new CompletableFuture<ClusterQuery>();
                 queries.put(account, query);
@@ -60,7 +60,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         threads.shutdown(); // submitted tasks still run
     }
 
-    private static void connect(Login login, Greetings greetings, CompletableFuture<ClusterQuery> query) {
+    private static void connect(ConnectionSettings login, Greetings greetings, CompletableFuture<ClusterQuery> query) {
         try {
             ClusterQuery connection = JnatsQuery.connect(login, greetings);
             if (!query.complete(connection)) {
@@ -72,12 +72,13 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     }
 
     /** Describes that the credentials of an account are missing, and how to provide them. */
-    public String missing(String account) {
-        return Messages.text(
+    public String describeMissingCredentials(String account) {
+        return Messages.format(
                 "There is no login to the account `%s`: %s, or give `--account-context %s=NAME`.",
                 account,
-                logins.wanting().getOrDefault(account, "name a context at one of its users in the topology"),
-                Messages.plain(account));
+                logins.missingCredentialHints()
+                        .getOrDefault(account, "name a context at one of its users in the topology"),
+                Messages.sanitize(account));
     }
 
     /** Returns the connection to an account. After a failure, the next call connects again. */
@@ -90,7 +91,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
             query = Objects.requireNonNull(queries.get(account));
         }
         try {
-            return Threads.result(query, QueryFault.class, () -> QueryFault.lost("Interrupted while connecting."));
+            return Threads.await(query, QueryFault.class, () -> QueryFault.lost("Interrupted while connecting."));
         } finally {
             if (query.isCompletedExceptionally()) {
                 synchronized (this) {
@@ -105,17 +106,17 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     public synchronized Transfer transfer(String account) throws QueryFault {
         Transfer transfer = transfers.get(account);
         if (transfer == null) {
-            Login login = requireLogin(account);
+            ConnectionSettings login = requireLogin(account);
             transfer = JnatsTransfer.connect(login, greetings(login));
             transfers.put(account, transfer);
         }
         return transfer;
     }
 
-    private Login requireLogin(String account) throws QueryFault {
-        Login login = logins.accounts().get(account);
+    private ConnectionSettings requireLogin(String account) throws QueryFault {
+        ConnectionSettings login = logins.accounts().get(account);
         if (login == null) {
-            throw QueryFault.login(missing(account));
+            throw QueryFault.login(describeMissingCredentials(account));
         }
         return login;
     }

@@ -1,7 +1,7 @@
 package io.stretchc.application.session;
 
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.Expected;
+import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
@@ -12,9 +12,9 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
-import io.stretchc.nats.Logins;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -40,13 +40,15 @@ public final class LiveCluster implements AutoCloseable {
     }
 
     /** Connects to all accounts at the same time. */
-    public static LiveCluster connect(Clock clock, Logins logins) throws QueryFault {
+    public static LiveCluster connect(Clock clock, ClusterConnectionSettings logins) throws QueryFault {
         var connections = new LiveAccounts(logins);
         connections.open(logins.accounts().keySet());
         LiveCluster live;
         try {
             live = new LiveCluster(
-                    JnatsQuery.system(logins, connections.greetings(logins.system())), connections, clock);
+                    JnatsQuery.connectToSystemAccount(logins, connections.greetings(logins.system())),
+                    connections,
+                    clock);
         } catch (QueryFault e) {
             connections.close();
             throw e;
@@ -62,12 +64,12 @@ public final class LiveCluster implements AutoCloseable {
     }
 
     /** Observes the cluster once. */
-    public ClusterSnapshot observe(Expected expected) throws QueryFault {
-        return observe(expected, Timeouts.USUAL);
+    public ClusterSnapshot observe(ExpectedCluster expected) throws QueryFault {
+        return observe(expected, Timeouts.DEFAULT);
     }
 
     /** Observes the cluster once. The timeouts of the first call apply to all later ones. */
-    public ClusterSnapshot observe(Expected expected, Timeouts timeouts) throws QueryFault {
+    public ClusterSnapshot observe(ExpectedCluster expected, Timeouts timeouts) throws QueryFault {
         if (observer == null) {
             observer = new Observer(system, accounts, timeouts, clock::now);
         }
@@ -85,17 +87,18 @@ public final class LiveCluster implements AutoCloseable {
 
     private Gap explainMissingCredentials(Gap gap) {
         return gap.account()
-                .filter(account -> !connections.reaches(account))
+                .filter(account -> !connections.hasCredentials(account))
                 .map(account -> Gap.ofAccount(
                         account,
-                        connections.missing(account) + " What no answering server holds in it cannot be seen."))
+                        connections.describeMissingCredentials(account)
+                                + " What no answering server holds in it cannot be seen."))
                 .orElse(gap);
     }
 
     /** Returns whether no server has the account yet, in which case the failed connection hides nothing. */
     private static boolean isAbsentEverywhere(String account, ClusterSnapshot snapshot) {
         return !snapshot.hasGap(Gap.Kind.SERVER)
-                && snapshot.members().stream().allMatch(server -> Observer.lacks(server, account));
+                && snapshot.members().stream().allMatch(server -> Observer.lacksAccount(server, account));
     }
 
     /** The greetings at the addresses of the system account, from when the connection was made. */
@@ -109,16 +112,16 @@ public final class LiveCluster implements AutoCloseable {
     }
 
     /** Returns the cluster name and the servers that an observation should find; without a topology, anything. */
-    public static Expected expected(@Nullable ResolvedTopology topology) {
+    public static ExpectedCluster expected(@Nullable ResolvedTopology topology) {
         if (topology == null) {
-            return Expected.NOTHING;
+            return ExpectedCluster.NONE;
         }
         ClusterModel cluster = topology.backbone();
         var sites = new TreeMap<ServerName, SiteName>();
         for (ServerModel server : cluster.servers()) {
             sites.put(server.name(), server.site() == null ? new SiteName(cluster.name()) : server.site());
         }
-        return new Expected(cluster.lone() ? null : cluster.name(), sites);
+        return new ExpectedCluster(cluster.isStandalone() ? null : cluster.name(), sites);
     }
 
     @Override

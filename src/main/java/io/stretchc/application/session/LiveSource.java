@@ -6,10 +6,10 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Greetings;
-import io.stretchc.nats.Logins;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +32,14 @@ public final class LiveSource implements AutoCloseable {
     }
 
     /** Observes the cluster. A split-brain ends the command, since neither side represents the cluster. */
-    public ClusterSnapshot look() throws QueryFault, CredentialsException {
+    public ClusterSnapshot observe() throws QueryFault, CredentialsException {
         Survey survey = survey();
         Optional<SplitBrain> split = survey.splitBrain();
         if (split.isPresent()) {
             console.say("refused: " + split.get().refusal());
             throw new CommandExitException(ExitCode.REFUSED, null);
         }
-        survey.caveat().ifPresent(console::say);
+        survey.describeUnqueried().ifPresent(console::say);
         return survey.snapshot();
     }
 
@@ -50,7 +50,7 @@ public final class LiveSource implements AutoCloseable {
             Session open = session;
             if (open != null) {
                 ClusterSnapshot snapshot = open.cluster().observe(LiveCluster.expected(topology));
-                if (snapshot.servers().stream().noneMatch(ServerState::greetedOnly)) {
+                if (snapshot.servers().stream().noneMatch(ServerState::isGreetingOnly)) {
                     return open.search()
                             .completeSurvey(snapshot, open.search()::probeGiven, open.search()::probeOthers);
                 }
@@ -64,9 +64,9 @@ public final class LiveSource implements AutoCloseable {
     }
 
     private Survey connectAndSurvey() throws QueryFault, CredentialsException {
-        Logins logins = connection.logins(console, topology);
+        ClusterConnectionSettings logins = connection.findLogins(console, topology);
         if (logins.system().credentials() instanceof Credentials.UserJwt jwt) {
-            jwt.ending(console.clock().now()).ifPresent(console::say);
+            jwt.expiryWarning(console.clock().now()).ifPresent(console::say);
         }
         var search =
                 new PartitionSearch(topology, connection.findLocalCluster(console, topology), logins, console.clock());

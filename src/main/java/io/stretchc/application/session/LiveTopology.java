@@ -10,11 +10,11 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Upgrades;
 import java.util.Comparator;
 import java.util.List;
@@ -72,7 +72,7 @@ public record LiveTopology(
     }
 
     /** Returns this topology with the server names under which rebuilt sites run now. */
-    public LiveTopology adopting(ClusterSnapshot snapshot) {
+    public LiveTopology withCurrentNames(ClusterSnapshot snapshot) {
         return new LiveTopology(
                 ReplacementResolver.of(topology, snapshot).topology(),
                 declaredVersion,
@@ -93,7 +93,7 @@ public record LiveTopology(
         return scope == null
                 ? this
                 : new LiveTopology(
-                        FailureScope.withUndeclared(topology, scope), declaredVersion, hash, diagnostics, localCluster);
+                        FailureScope.regroup(topology, scope), declaredVersion, hash, diagnostics, localCluster);
     }
 
     /**
@@ -101,7 +101,7 @@ public record LiveTopology(
      *
      * @param clusterArguments the topology file and the connection options, for the suggested command
      */
-    public Optional<String> release(ClusterSnapshot snapshot, String clusterArguments) {
+    public Optional<String> findVersionAdvice(ClusterSnapshot snapshot, String clusterArguments) {
         List<ServerVersion> running = snapshot.members().stream()
                 .map(ServerState::version)
                 .distinct()
@@ -118,7 +118,7 @@ public record LiveTopology(
         }
         String rest =
                 running.size() == 1 ? "." : ", and complete the upgrade: " + upgrade + newest + " " + clusterArguments;
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                 Servers run nats-server %s, which is newer than the declared %s. Declare what runs,
                 `server_version: %s`%s""", newest, declaredVersion, newest, rest));
     }
@@ -130,13 +130,13 @@ public record LiveTopology(
      */
     public Optional<String> findFailbackAdvice(ClusterSnapshot snapshot, String clusterArguments) {
         List<ServerName> evacuated = snapshot.evacuated(topology.backbone());
-        return evacuated.isEmpty() ? Optional.empty() : Optional.of(Messages.text("""
+        return evacuated.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
                 %s [was|were] evacuated, and so the cluster differs from the topology. Change nothing by hand for that.
                 When the maintenance is over, bring everything back: stretchc plan %s""", evacuated, clusterArguments));
     }
 
     /** Determines which servers of the topology are reachable. */
     public Census census(ClusterSnapshot snapshot) {
-        return Census.of(snapshot, Census.Roll.of(topology));
+        return Census.of(snapshot, Census.ExpectedServers.of(topology));
     }
 }

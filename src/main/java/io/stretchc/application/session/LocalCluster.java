@@ -3,7 +3,7 @@ package io.stretchc.application.session;
 import io.stretchc.driver.Binaries;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.nats.Logins;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.recovery.run.Driver;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public interface LocalCluster {
      *
      * @param plannedAccounts further accounts, which a pending topology change will create
      */
-    Logins logins(Collection<String> plannedAccounts);
+    ClusterConnectionSettings logins(Collection<String> plannedAccounts);
 
     /** Returns the text of a configuration file as the servers see it, with the password variable substituted. */
     String substitutePassword(String configuration);

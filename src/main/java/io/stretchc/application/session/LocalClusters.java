@@ -1,8 +1,8 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
 import java.util.Optional;
 
 /** Finds the {@link LocalCluster}s of this machine. The command line provides the implementation. */
@@ -11,7 +11,7 @@ public interface LocalClusters {
     LocalClusters NONE = new LocalClusters() {
         @Override
         public LocalCluster getByName(String name) throws CredentialsException {
-            throw new CredentialsException("There is no lab " + Messages.of(name) + " on this machine.");
+            throw new CredentialsException("There is no lab " + Messages.quote(name) + " on this machine.");
         }
 
         @Override

@@ -1,14 +1,14 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.nats.Contexts;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.nats.ContextStore;
 import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.KeyFiles;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
 import io.stretchc.nats.TlsFiles;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,42 +53,42 @@ record LoginSearch(
     }
 
     /** Finds the credentials for the local cluster if there is one, and otherwise for a remote cluster. */
-    Logins find(Optional<LocalCluster> localCluster) throws CredentialsException {
+    ClusterConnectionSettings find(Optional<LocalCluster> localCluster) throws CredentialsException {
         return localCluster.isPresent() ? findLocal(localCluster.get()) : findRemote();
     }
 
-    private Logins findLocal(LocalCluster cluster) throws CredentialsException {
-        Logins base = cluster.logins(
-                topology == null ? List.of() : topology.backbone().access().served());
-        Login system = overrideUrls(base.system());
-        var accounts = new TreeMap<String, Login>();
-        base.accounts().forEach((account, login) -> accounts.put(account, login.at(system.urls())));
+    private ClusterConnectionSettings findLocal(LocalCluster cluster) throws CredentialsException {
+        ClusterConnectionSettings base = cluster.logins(
+                topology == null ? List.of() : topology.backbone().access().clientAccountNames());
+        ConnectionSettings system = overrideUrls(base.system());
+        var accounts = new TreeMap<String, ConnectionSettings>();
+        base.accounts().forEach((account, login) -> accounts.put(account, login.withUrls(system.urls())));
         accounts.putAll(loadAccountContexts());
-        return new Logins(system, accounts, base.origin());
+        return new ClusterConnectionSettings(system, accounts, base.origin());
     }
 
-    private Logins findRemote() throws CredentialsException {
+    private ClusterConnectionSettings findRemote() throws CredentialsException {
         var remedies = new TreeMap<String, String>();
         TopologyLogins users = topology == null ? null : new TopologyLogins(topology.backbone(), environment, remedies);
-        Optional<Login> topologyLogin = users == null ? Optional.empty() : findTopologyLogin(users);
-        Logins base = chooseBase(topologyLogin);
-        Login system = applyOverrides(base.system());
+        Optional<ConnectionSettings> topologyLogin = users == null ? Optional.empty() : findTopologyLogin(users);
+        ClusterConnectionSettings base = chooseBase(topologyLogin);
+        ConnectionSettings system = applyOverrides(base.system());
         if (topologyLogin.isEmpty() && !isExplicit() && system.credentials() instanceof Credentials.None) {
             throw noCredentials(remedies);
         }
-        var accounts = new TreeMap<String, Login>();
+        var accounts = new TreeMap<String, ConnectionSettings>();
         if (users != null) {
             accounts.putAll(users.findAccountLogins(system));
         }
         accounts.putAll(loadAccountContexts());
         remedies.keySet().removeAll(accounts.keySet());
-        return new Logins(system, accounts, remedies, base.origin());
+        return new ClusterConnectionSettings(system, accounts, remedies, base.origin());
     }
 
     private CredentialsException noCredentials(Map<String, String> remedies) {
         String remedy = topology == null
                 ? null
-                : remedies.get(topology.backbone().access().system().orElse(""));
+                : remedies.get(topology.backbone().access().systemAccountName().orElse(""));
         return new CredentialsException(
                 "There is no login to the cluster: no lab of this topology is running, and no context of the nats"
                         + " CLI is selected. "
@@ -96,11 +96,11 @@ record LoginSearch(
                         + "You can also give --lab, --context, or --server with --user, --creds or --nkey.");
     }
 
-    private Map<String, Login> loadAccountContexts() throws CredentialsException {
-        var logins = new TreeMap<String, Login>();
+    private Map<String, ConnectionSettings> loadAccountContexts() throws CredentialsException {
+        var logins = new TreeMap<String, ConnectionSettings>();
         for (Map.Entry<String, String> accountContext :
                 connection.accountContexts().entrySet()) {
-            logins.put(accountContext.getKey(), new Contexts(environment).load(accountContext.getValue()));
+            logins.put(accountContext.getKey(), new ContextStore(environment).load(accountContext.getValue()));
         }
         return logins;
     }
@@ -109,17 +109,18 @@ record LoginSearch(
      * Finds the credentials of a system user of the topology. A user without a context says nothing about TLS files, so
      * the selected context of the nats CLI takes precedence over it.
      */
-    private Optional<Login> findTopologyLogin(TopologyLogins users) throws CredentialsException {
-        Optional<Login> login = users.findSystemUserWithContext();
+    private Optional<ConnectionSettings> findTopologyLogin(TopologyLogins users) throws CredentialsException {
+        Optional<ConnectionSettings> login = users.findSystemUserWithContext();
         if (login.isEmpty()
-                && (isExplicit() || new Contexts(environment).selected().isEmpty())) {
+                && (isExplicit() || new ContextStore(environment).selected().isEmpty())) {
             return users.findSystemUserWithoutContext();
         }
         return login;
     }
 
-    private Logins chooseBase(Optional<Login> topologyLogin) throws CredentialsException {
-        var contexts = new Contexts(environment);
+    private ClusterConnectionSettings chooseBase(Optional<ConnectionSettings> topologyLogin)
+            throws CredentialsException {
+        var contexts = new ContextStore(environment);
         String context = value(ConnectionOption.CONTEXT);
         if (context == null && topologyLogin.isPresent()) {
             return systemOnly(topologyLogin.get(), "the topology's system user");
@@ -128,24 +129,24 @@ record LoginSearch(
             context = contexts.selected().orElse(null);
         }
         if (context != null) {
-            return systemOnly(contexts.load(context, readPassword()), "the context " + Messages.of(context));
+            return systemOnly(contexts.load(context, readPassword()), "the context " + Messages.quote(context));
         }
         List<String> urls =
-                topology == null ? List.of(DEFAULT_URL) : topology.backbone().urls();
-        return systemOnly(new Login(urls, (String) null, null), "the options or the environment");
+                topology == null ? List.of(DEFAULT_URL) : topology.backbone().clientUrls();
+        return systemOnly(new ConnectionSettings(urls, (String) null, null), "the options or the environment");
     }
 
-    private static Logins systemOnly(Login system, String origin) {
-        return new Logins(system, new TreeMap<>(), origin);
+    private static ClusterConnectionSettings systemOnly(ConnectionSettings system, String origin) {
+        return new ClusterConnectionSettings(system, new TreeMap<>(), origin);
     }
 
-    private Login overrideUrls(Login login) {
+    private ConnectionSettings overrideUrls(ConnectionSettings login) {
         String urls = value(ConnectionOption.SERVER);
-        return urls == null ? login : login.at(Login.addresses(urls));
+        return urls == null ? login : login.withUrls(ConnectionSettings.splitUrls(urls));
     }
 
-    private Login applyOverrides(Login base) throws CredentialsException {
-        Login login = overrideUrls(base);
+    private ConnectionSettings applyOverrides(ConnectionSettings base) throws CredentialsException {
+        ConnectionSettings login = overrideUrls(base);
         Credentials credentials = readCredentials(login);
         if (!(credentials instanceof Credentials.None)) {
             login = login.with(credentials);
@@ -156,22 +157,22 @@ record LoginSearch(
                 valueOr(ConnectionOption.TLS_CERT, tls.cert()),
                 valueOr(ConnectionOption.TLS_KEY, tls.key()),
                 valueOr(ConnectionOption.TLS_NAME, tls.name()),
-                connection.tlsFirst() || tls.first()));
+                connection.tlsFirst() || tls.tlsFirst()));
     }
 
     /**
      * Reads the credentials that options and variables provide. As with the nats CLI, a user without a password is a
      * token, and {@code NATS_JWT} and {@code NATS_TOKEN} apply only if the base has no credentials.
      */
-    private Credentials readCredentials(Login base) throws CredentialsException {
+    private Credentials readCredentials(ConnectionSettings base) throws CredentialsException {
         String user = value(ConnectionOption.USER);
         if (user != null) {
             String password = readPassword();
             return password == null ? new Credentials.Token(user) : new Credentials.UserPassword(user, password);
         }
         boolean isAnonymous = base.credentials() instanceof Credentials.None;
-        return new Contexts(environment)
-                .credentials(Map.of(
+        return new ContextStore(environment)
+                .parseCredentials(Map.of(
                         "creds", Objects.requireNonNullElse(value(ConnectionOption.CREDS), ""),
                         "nkey", Objects.requireNonNullElse(value(ConnectionOption.NKEY), ""),
                         "user_jwt", isAnonymous ? variable("NATS_JWT") : "",
@@ -182,14 +183,14 @@ record LoginSearch(
     private @Nullable String readPassword() throws CredentialsException {
         String file = value(ConnectionOption.PASSWORD_FILE);
         if (file != null) {
-            return KeyFiles.password(file);
+            return KeyFiles.readPassword(file);
         }
         String variableName = value(ConnectionOption.PASSWORD_ENV);
         if (variableName == null) {
             return value(ConnectionOption.PASSWORD);
         }
         if (variable(variableName).isEmpty()) {
-            throw new CredentialsException("The environment variable " + Messages.of(variableName)
+            throw new CredentialsException("The environment variable " + Messages.quote(variableName)
                     + ", which --password-env names, is not set.");
         }
         return variable(variableName);

@@ -11,10 +11,10 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Greeting;
 import io.stretchc.nats.Greetings;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
 import io.stretchc.nats.TlsFiles;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
@@ -33,13 +33,14 @@ import org.slf4j.LoggerFactory;
 final class PartitionSearch {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionSearch.class);
     private final ResolvedTopology topology;
-    private final Logins logins;
+    private final ClusterConnectionSettings logins;
     private final Clock clock;
 
     /** The client addresses of all servers and standby servers; in a lab, those of the lab. */
     private final List<String> declaredUrls;
 
-    PartitionSearch(ResolvedTopology topology, Optional<LocalCluster> lab, Logins logins, Clock clock) {
+    PartitionSearch(
+            ResolvedTopology topology, Optional<LocalCluster> lab, ClusterConnectionSettings logins, Clock clock) {
         this.topology = topology;
         this.logins = logins;
         this.clock = clock;
@@ -47,19 +48,20 @@ final class PartitionSearch {
         this.declaredUrls = lab.map(l -> l.servers().stream()
                         .filter(s -> s.cluster().equals(cluster.name()))
                         .map(LocalServer::url))
-                .orElseGet(() -> cluster.all().filter(ServerModel::declared).map(cluster::url))
+                .orElseGet(() -> cluster.all().filter(ServerModel::isDeclared).map(cluster::clientUrl))
                 .distinct()
                 .toList();
     }
 
     /** Begins to probe the addresses of the credentials. */
     Greetings probeGiven() {
-        return Greetings.at(logins.system().urls());
+        return Greetings.collect(logins.system().urls());
     }
 
     /** Begins to probe the addresses that only the topology names. */
     Greetings probeOthers() {
-        return Greetings.at(declaredUrls.stream().filter(url -> !isGiven(url)).toList());
+        return Greetings.collect(
+                declaredUrls.stream().filter(url -> !isGiven(url)).toList());
     }
 
     /**
@@ -77,7 +79,7 @@ final class PartitionSearch {
         var partitions = new ArrayList<>(List.of(first));
         var unqueried = new ArrayList<Survey.Unqueried>();
         for (Greeting greeting : findCandidates(first, given.get(), others.get())) {
-            Optional<Doorkeeper> server = greeting.speaker();
+            Optional<Doorkeeper> server = greeting.server();
             if (server.isPresent()
                     && partitions.stream().anyMatch(p -> p.contains(server.get().id()))) {
                 continue;
@@ -86,7 +88,7 @@ final class PartitionSearch {
                 Partition found = observeAt(greeting.url());
                 if (found.snapshot().cluster().equals(snapshot.cluster())
                         && partitions.stream().noneMatch(found::overlaps)) {
-                    LOG.debug("Found another partition at {}", greeting.place());
+                    LOG.debug("Found another partition at {}", greeting.displayUrl());
                     partitions.add(found);
                 }
             } catch (QueryFault e) {
@@ -107,16 +109,16 @@ final class PartitionSearch {
 
     private static boolean isPresentIn(Partition partition, ServerModel declared) {
         return partition.servers().stream()
-                .anyMatch(s -> s.name().equals(declared.name()) && Tag.same(s.tags(), declared.tags()));
+                .anyMatch(s -> s.name().equals(declared.name()) && Tag.areEquivalent(s.tags(), declared.tags()));
     }
 
     /** A server that expects the TLS handshake first sends no greeting, so only the topology says who it may be. */
     private boolean mayHideServer(Greeting greeting, Partition observed) {
         ClusterModel cluster = topology.backbone();
-        return greeting.hangs()
-                && logins.system().tls().first()
+        return greeting.isHanging()
+                && logins.system().tls().tlsFirst()
                 && cluster.all()
-                        .filter(s -> withoutScheme(cluster.url(s)).equals(withoutScheme(greeting.url())))
+                        .filter(s -> withoutScheme(cluster.clientUrl(s)).equals(withoutScheme(greeting.url())))
                         .noneMatch(s -> isPresentIn(observed, s));
     }
 
@@ -127,9 +129,9 @@ final class PartitionSearch {
     private List<Greeting> findCandidates(Partition observed, Greetings given, Greetings others) {
         List<Greeting> declared = awaitGreetings(others);
         boolean sameInstallation = declaredUrls.stream().anyMatch(this::isGiven)
-                || declared.stream().flatMap(g -> g.speaker().stream()).anyMatch(s -> observed.contains(s.id()));
+                || declared.stream().flatMap(g -> g.server().stream()).anyMatch(s -> observed.contains(s.id()));
         return Stream.concat(awaitGreetings(given).stream(), sameInstallation ? declared.stream() : Stream.empty())
-                .filter(g -> g.speaker()
+                .filter(g -> g.server()
                         .map(s -> s.cluster().equals(topology.backbone().name()))
                         .orElseGet(() -> mayHideServer(g, observed)))
                 .toList();
@@ -137,23 +139,24 @@ final class PartitionSearch {
 
     /** Waits for all probes only with TLS first, since it takes a timeout to learn that a server sends no greeting. */
     private List<Greeting> awaitGreetings(Greetings greetings) {
-        return logins.system().tls().first() ? greetings.all() : greetings.repeated();
+        return logins.system().tls().tlsFirst() ? greetings.awaitAll() : greetings.awaitRetransmitted();
     }
 
     private Partition observeAt(String url) throws QueryFault {
-        var accounts = new TreeMap<String, Login>();
+        var accounts = new TreeMap<String, ConnectionSettings>();
         logins.accounts().forEach((name, login) -> accounts.put(name, loginAt(url, login)));
-        var loginsAtUrl = new Logins(loginAt(url, logins.system()), accounts, logins.wanting(), logins.origin());
+        var loginsAtUrl = new ClusterConnectionSettings(
+                loginAt(url, logins.system()), accounts, logins.missingCredentialHints(), logins.origin());
         try (var live = LiveCluster.connect(clock, loginsAtUrl)) {
             return new Partition(live.observe(LiveCluster.expected(topology)));
         }
     }
 
     /** Moves a login to one address. {@code --tls-name} applies only to the addresses that it was given with. */
-    private Login loginAt(String url, Login login) {
+    private ConnectionSettings loginAt(String url, ConnectionSettings login) {
         TlsFiles tls = login.tls();
-        return login.at(List.of(url))
-                .with(isGiven(url) ? tls : new TlsFiles(tls.ca(), tls.cert(), tls.key(), null, tls.first()));
+        return login.withUrls(List.of(url))
+                .with(isGiven(url) ? tls : new TlsFiles(tls.ca(), tls.cert(), tls.key(), null, tls.tlsFirst()));
     }
 
     private boolean isGiven(String url) {

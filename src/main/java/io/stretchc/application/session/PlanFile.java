@@ -1,8 +1,8 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
@@ -30,7 +30,7 @@ public final class PlanFile {
     private PlanFile() {}
 
     /** Returns a name for one run of a plan, for use in file names: {@code 2026-12-18T03.45.10Z-3f2a9c1d07be}. */
-    public static String dated(Instant at, String id) {
+    public static String runName(Instant at, String id) {
         return at.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '.') + "-" + Plan.shortId(id);
     }
 
@@ -54,7 +54,7 @@ public final class PlanFile {
      *
      * @param file the plan file; {@code -} for standard input
      */
-    public static List<Path> topologies(Plan plan, String file) {
+    public static List<Path> topologyCandidates(Plan plan, String file) {
         String name = plan.topology().file();
         if (name.equals("-")) {
             return List.of();
@@ -69,7 +69,7 @@ public final class PlanFile {
 
     /** Finds the topology that a plan was created from; empty if it is missing or has changed. */
     public static Optional<ResolvedTopology> findTopology(Plan plan, String file, Console console) {
-        return topologies(plan, file).stream()
+        return topologyCandidates(plan, file).stream()
                 .filter(Files::isRegularFile)
                 .map(p -> TopologyLoader.load(console, p.toString(), null).checked())
                 .filter(c -> !c.failed() && c.hash().equals(plan.topology().hash()))
@@ -85,14 +85,14 @@ public final class PlanFile {
         } catch (IOException e) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "the plan " + Messages.of(file) + " cannot be read: " + e.getMessage()
+                    "the plan " + Messages.quote(file) + " cannot be read: " + e.getMessage()
                             + ". Name a plan that `stretchc plan` made.");
         }
         if (reading instanceof PlanCodec.Reading.Bad bad) {
-            throw new CommandExitException(ExitCode.INVALID, Messages.of(file) + ": " + bad.reason());
+            throw new CommandExitException(ExitCode.INVALID, Messages.quote(file) + ": " + bad.reason());
         }
         if (reading instanceof PlanCodec.Reading.OtherFormat other) {
-            throw new CommandExitException(ExitCode.REFUSED, Messages.of(file) + ": " + other.reason());
+            throw new CommandExitException(ExitCode.REFUSED, Messages.quote(file) + ": " + other.reason());
         }
         return (PlanCodec.Reading.Good) reading;
     }

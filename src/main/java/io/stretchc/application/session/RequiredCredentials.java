@@ -3,10 +3,10 @@ package io.stretchc.application.session;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ContextSpec;
 import io.stretchc.language.topology.UserSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -35,14 +35,14 @@ public final class RequiredCredentials {
     }
 
     /** Lists each account with the source of its credentials. The text contains no secret. */
-    public static String of(Plan plan, ClusterModel cluster) {
+    public static String describe(Plan plan, ClusterModel cluster) {
         var text = new StringBuilder("`apply` needs credentials for these accounts:\n  system account: ");
         text.append(cluster.access()
-                .system()
+                .systemAccountName()
                 .flatMap(name -> describeSource(cluster, name))
                 .orElse(SYSTEM_OPTIONS));
         for (String account : accounts(plan.steps())) {
-            String name = Messages.plain(account);
+            String name = Messages.sanitize(account);
             text.append("\n  ")
                     .append(name)
                     .append(": ")
@@ -70,10 +70,10 @@ public final class RequiredCredentials {
     private static Optional<String> describeSource(UserSpec user) {
         Optional<String> keyFile = Stream.ofNullable(user.context())
                 .flatMap(RequiredCredentials::keyFiles)
-                .map(file -> "the file " + Messages.of(file))
+                .map(file -> "the file " + Messages.quote(file))
                 .findFirst();
-        return keyFile.or(() ->
-                Optional.ofNullable(user.passwordVariable()).map(variable -> "the variable " + Messages.of(variable)));
+        return keyFile.or(() -> Optional.ofNullable(user.passwordVariable())
+                .map(variable -> "the variable " + Messages.quote(variable)));
     }
 
     private static Stream<String> keyFiles(ContextSpec context) {

@@ -15,25 +15,25 @@ public final class Resources {
     }
 
     public static String schemaText() {
-        return PackagedText.of("schema/topology.schema.json");
+        return PackagedText.read("schema/topology.schema.json");
     }
 
     public static Templates templates() {
-        return new Templates(name -> PackagedText.of("compiler/compile/" + name + ".j2"));
+        return new Templates(name -> PackagedText.read("compiler/compile/" + name + ".j2"));
     }
 
     /** The table of which settings a server can reload without a restart. */
     public static ReloadTable reloads() {
-        return ReloadTable.read(PackagedText.of("release/reload.txt"));
+        return ReloadTable.parse(PackagedText.read("release/reload.txt"));
     }
 
     /** The template of a page, with the style sheet of all pages. */
     public static HtmlTemplate page(String name) {
-        return new HtmlTemplate(PackagedText.of("render/" + name + ".html.j2"), PackagedText.of("render/page.css"));
+        return new HtmlTemplate(PackagedText.read("render/" + name + ".html.j2"), PackagedText.read("render/page.css"));
     }
 
     /** The documentation page of a diagnostic code or an invariant. */
     public static String explained(String code) {
-        return PackagedText.of("codes/" + code + ".md");
+        return PackagedText.read("codes/" + code + ".md");
     }
 }

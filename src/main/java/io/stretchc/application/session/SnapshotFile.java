@@ -2,9 +2,9 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public final class SnapshotFile {
             return;
         }
         Path file = InputFile.path(name);
-        Path temporary = AtomicFile.temporary(AtomicFile.beside(file), "snapshot");
+        Path temporary = AtomicFile.createTemporary(AtomicFile.temporaryDirectoryFor(file), "snapshot");
         try {
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(temporary))) {
                 codec.write(snapshot, out);
@@ -57,11 +57,11 @@ public final class SnapshotFile {
                 return good;
             }
             throw new CommandExitException(
-                    ExitCode.INVALID, Messages.of(name) + ": " + ((SnapshotCodec.Reading.Bad) reading).reason());
+                    ExitCode.INVALID, Messages.quote(name) + ": " + ((SnapshotCodec.Reading.Bad) reading).reason());
         } catch (IOException e) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot " + Messages.of(name) + " cannot be read: " + e.getMessage()
+                    "The snapshot " + Messages.quote(name) + " cannot be read: " + e.getMessage()
                             + ". Make one with `stretchc observe -o FILE`.");
         }
     }

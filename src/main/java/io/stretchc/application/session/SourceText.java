@@ -2,10 +2,10 @@ package io.stretchc.application.session;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Span;
 import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -29,10 +29,10 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
         }
         try (InputStream in = name.equals("-") ? standardInput : InputFile.open(name)) {
             return decode(name, in.readNBytes(MAX_BYTES + 1));
-        } catch (InputFile.Unreadable e) {
+        } catch (InputFile.UnreadableException e) {
             return unreadable(
                     name,
-                    e.why(),
+                    e.reason(),
                     e.isMissing()
                             ? "Check the name, or run `stretchc init` for a first topology."
                             : "Name a topology file.");
@@ -70,7 +70,7 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
     }
 
     private static SourceText unreadable(String name, String reason, String remedy) {
-        String message = "The file " + Messages.of(name) + " cannot be read: " + reason + ".";
+        String message = "The file " + Messages.quote(name) + " cannot be read: " + reason + ".";
         var diagnostic =
                 new Diagnostic(Code.FS101, Code.FS101.severity(), name, Span.START, message, remedy, List.of());
         return new SourceText(name, null, List.of(diagnostic));

@@ -2,8 +2,8 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.SplitBrain;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Greetings;
-import io.stretchc.nats.Logins;
 import io.stretchc.recovery.run.Clock;
 import java.util.Optional;
 
@@ -14,14 +14,14 @@ public final class SplitBrainPreflight {
     private final Greetings others;
 
     /** Begins to probe all addresses, so that the wait for a dead site passes while the cluster is observed. */
-    public SplitBrainPreflight(LiveTopology topology, Logins logins, Clock clock) {
+    public SplitBrainPreflight(LiveTopology topology, ClusterConnectionSettings logins, Clock clock) {
         search = new PartitionSearch(topology.topology(), topology.localCluster(), logins, clock);
         given = search.probeGiven();
         others = search.probeOthers();
     }
 
     /** Returns why nothing may be changed, with the remedy; empty unless the snapshot is one side of a split-brain. */
-    public Optional<String> refusal(ClusterSnapshot snapshot) {
+    public Optional<String> findRefusal(ClusterSnapshot snapshot) {
         return search.completeSurvey(snapshot, () -> given, () -> others)
                 .splitBrain()
                 .map(SplitBrain::refusal);

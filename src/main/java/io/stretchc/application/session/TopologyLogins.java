@@ -8,9 +8,9 @@ import io.stretchc.language.topology.ContextSpec;
 import io.stretchc.language.topology.Permissions;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.UserSpec;
-import io.stretchc.nats.Contexts;
+import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.nats.ContextStore;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.nats.Login;
 import io.stretchc.nats.TlsFiles;
 import java.io.File;
 import java.util.List;
@@ -33,25 +33,25 @@ import org.jspecify.annotations.Nullable;
 record TopologyLogins(ClusterModel cluster, Map<String, String> environment, SortedMap<String, String> remedies) {
     private static final ContextSpec NO_CONTEXT = new ContextSpec("topology", null, null, null, null, null, null);
 
-    Optional<Login> findSystemUserWithContext() throws CredentialsException {
+    Optional<ConnectionSettings> findSystemUserWithContext() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithContext(system));
     }
 
-    Optional<Login> findSystemUserWithoutContext() throws CredentialsException {
+    Optional<ConnectionSettings> findSystemUserWithoutContext() throws CredentialsException {
         AccountSpec system = systemAccount();
         return system == null ? Optional.empty() : firstAvailable(system, usersWithoutContext(system));
     }
 
     /** Finds the credentials of the other accounts. They use the addresses of the system login. */
-    SortedMap<String, Login> findAccountLogins(Login system) throws CredentialsException {
-        var logins = new TreeMap<String, Login>();
+    SortedMap<String, ConnectionSettings> findAccountLogins(ConnectionSettings system) throws CredentialsException {
+        var logins = new TreeMap<String, ConnectionSettings>();
         for (AccountSpec account : cluster.access().accounts()) {
             if (!account.system()) {
                 findLogin(account)
                         .ifPresent(login -> logins.put(
                                 account.name().text(),
-                                login.at(system.urls()).with(inherit(login.tls(), system.tls()))));
+                                login.withUrls(system.urls()).with(inherit(login.tls(), system.tls()))));
             }
         }
         return logins;
@@ -96,10 +96,10 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
                 .orElse(null);
     }
 
-    private Optional<Login> findLogin(AccountSpec account) throws CredentialsException {
-        Optional<Login> login = firstAvailable(account, candidates(account));
+    private Optional<ConnectionSettings> findLogin(AccountSpec account) throws CredentialsException {
+        Optional<ConnectionSettings> login = firstAvailable(account, candidates(account));
         if (login.isEmpty() && acceptsAnonymous(cluster, account)) {
-            return Optional.of(new Login(cluster.urls(), (String) null, null));
+            return Optional.of(new ConnectionSettings(cluster.clientUrls(), (String) null, null));
         }
         return login;
     }
@@ -108,17 +108,18 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
     static boolean acceptsAnonymous(ClusterModel cluster, AccountSpec account) {
         UserSpec user = cluster.access().userWithoutCredentials();
         if (user == null || !account.users().contains(user)) {
-            return account.global() && account.users().isEmpty();
+            return account.isGlobal() && account.users().isEmpty();
         }
         return mayUseApi(account, user);
     }
 
-    private Optional<Login> firstAvailable(AccountSpec account, List<UserSpec> users) throws CredentialsException {
+    private Optional<ConnectionSettings> firstAvailable(AccountSpec account, List<UserSpec> users)
+            throws CredentialsException {
         for (UserSpec user : users) {
             ContextSpec context = Objects.requireNonNullElse(user.context(), NO_CONTEXT);
             if (isAvailable(user, context, account.name().text())) {
-                String text = ContextWriter.text(cluster, account, user, context);
-                return Optional.of(new Contexts(environment).of(context.name(), text));
+                String text = ContextWriter.toJson(cluster, account, user, context);
+                return Optional.of(new ContextStore(environment).parse(context.name(), text));
             }
         }
         return Optional.empty();
@@ -129,7 +130,7 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
      * client certificate selects the user, so it is not shared.
      */
     private TlsFiles inherit(TlsFiles own, TlsFiles system) {
-        TlsBlock server = cluster.tls().of("client");
+        TlsBlock server = cluster.tls().forKind("client");
         boolean sharesCertificate = own.cert() == null && server != null && !server.verifyAndMap();
         TlsFiles certificate = sharesCertificate ? system : own;
         return new TlsFiles(
@@ -137,7 +138,7 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
                 certificate.cert(),
                 certificate.key(),
                 system.name(),
-                own.first() || system.first());
+                own.tlsFirst() || system.tlsFirst());
     }
 
     /** Returns whether the user's credentials are on this machine, and notes what is missing otherwise. */
@@ -148,7 +149,7 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
         if (file != null) {
             String path = file.startsWith("~/") ? environment.getOrDefault("HOME", "~") + file.substring(1) : file;
             missing = new File(path).canRead() ? "" : "put the key into " + path;
-        } else if (variable != null && (user.user() != null || user.token())) {
+        } else if (variable != null && (user.user() != null || user.isToken())) {
             boolean set = !environment.getOrDefault(variable, "").isEmpty();
             missing = set ? "" : "set " + variable + " to the password of user " + user.user();
         } else {

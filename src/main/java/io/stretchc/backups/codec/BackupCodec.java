@@ -29,19 +29,19 @@ public final class BackupCodec {
         /**
          * An invalid manifest.
          *
-         * @param why a predicate that completes a sentence about the file
+         * @param reason a predicate that completes a sentence about the file
          */
-        record Bad(String why) implements Reading {}
+        record Bad(String reason) implements Reading {}
     }
 
     /** The text of a manifest; equal manifests have equal texts. */
     public String text(BackupManifest manifest) {
         ObjectNode fields = JsonNodeFactory.instance.objectNode().put("format", FORMAT);
         fields.setAll(MAPPER.toTree(manifest));
-        String content = JsonText.line(fields);
+        String content = JsonText.toLine(fields);
         try {
             // Parsing turns the raw stream and consumer configurations into trees, so that they are indented too.
-            return JsonResult.lines(MAPPER.parseObject(content).put(FINGERPRINT, Sha256.named(content)));
+            return JsonResult.lines(MAPPER.parseObject(content).put(FINGERPRINT, Sha256.prefixedHex(content)));
         } catch (FormatException e) {
             throw new IllegalStateException("what was just written can be read", e);
         }
@@ -56,7 +56,7 @@ public final class BackupCodec {
             }
             String fingerprint = fields.path(FINGERPRINT).asText();
             fields.remove(FINGERPRINT);
-            if (!Sha256.named(JsonText.line(fields)).equals(fingerprint)) {
+            if (!Sha256.prefixedHex(JsonText.toLine(fields)).equals(fingerprint)) {
                 return new Reading.Bad("was changed after it was written");
             }
             return new Reading.Good(MAPPER.read(fields, BackupManifest.class));

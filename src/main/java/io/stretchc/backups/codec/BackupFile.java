@@ -24,7 +24,7 @@ public record BackupFile(ObjectNode config, JsonNode state) {
 
     /** Parses such a file, or the response to {@code STREAM.SNAPSHOT}; empty if the text is neither. */
     public static Optional<BackupFile> read(String text) {
-        JsonNode root = JsonText.tree(text);
+        JsonNode root = JsonText.parseOrMissing(text);
         return root.path("config") instanceof ObjectNode config
                         && config.path("name").isTextual()
                         && root.path("state").isObject()
@@ -107,7 +107,7 @@ public record BackupFile(ObjectNode config, JsonNode state) {
      * @param tags the placement tags to use; empty to keep the saved ones
      * @param replicas the number of replicas; 0 to keep the saved one
      */
-    public String request(List<String> tags, int replicas) {
+    public String restoreRequest(List<String> tags, int replicas) {
         ObjectNode restoredConfig = config.deepCopy();
         if (!tags.isEmpty()) {
             ArrayNode tagArray = restoredConfig.withObjectProperty("placement").putArray("tags");

@@ -23,11 +23,11 @@ public record ReplicaStores(ClusterQuery system) {
      * Returns the last sequence of each replica that reports the stream; empty if this user may not ask the servers.
      */
     public List<Long> lastSequences(String account, String stream) throws QueryFault {
-        String request = JsonText.line(
+        String request = JsonText.toLine(
                 JsonNodeFactory.instance.objectNode().put("account", account).put("streams", true));
         var sequences = new ArrayList<Long>();
         for (String answer : system.askAll("$SYS.REQ.SERVER.PING.JSZ", request, QUIET_PERIOD, TIMEOUT)) {
-            for (JsonNode details : JsonText.tree(answer).at("/data/account_details")) {
+            for (JsonNode details : JsonText.parseOrMissing(answer).at("/data/account_details")) {
                 for (JsonNode replica : details.path("stream_detail")) {
                     if (replica.path("name").asText().equals(stream)) {
                         sequences.add(replica.at("/state/last_seq").asLong());

@@ -20,7 +20,7 @@ public record StoredConfig(String standaloneConfig, int replicas) {
 
     /** Parses the file {@code meta.inf}; empty if it is not a JSON object. */
     public static Optional<StoredConfig> read(String text) {
-        if (!(JsonText.tree(text) instanceof ObjectNode config)) {
+        if (!(JsonText.parseOrMissing(text) instanceof ObjectNode config)) {
             return Optional.empty();
         }
         int replicas = config.path("num_replicas").asInt(1);

@@ -6,7 +6,7 @@ import io.stretchc.backups.manifest.BackupManifest.Position;
 import io.stretchc.backups.manifest.BackupManifest.State;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamList;
-import io.stretchc.cluster.observe.JetStreamList.Unlisted;
+import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.hash.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -81,10 +81,10 @@ public record StreamInspector(ClusterQuery account) {
         SortedSet<String> unreachable;
         try {
             unreachable = listConsumers(stream, consumers);
-        } catch (Unlisted e) {
+        } catch (ListingException e) {
             return Optional.empty();
         }
-        MessageDigest digest = Sha256.begin();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(info.get().stateAndConfig().getBytes(StandardCharsets.UTF_8));
         for (Consumer consumer : consumers) {
             String line = consumer.name() + "\n" + consumer.delivered() + "\n" + consumer.ackFloor() + "\n"
@@ -92,11 +92,12 @@ public record StreamInspector(ClusterQuery account) {
             digest.update(line.getBytes(StandardCharsets.UTF_8));
         }
         unreachable.forEach(name -> digest.update((name + "\n").getBytes(StandardCharsets.UTF_8)));
-        return Optional.of(new Inspection(consumers, unreachable, Sha256.named(digest)));
+        return Optional.of(new Inspection(consumers, unreachable, Sha256.prefixedHex(digest)));
     }
 
     /** Adds the consumers that respond to a list, sorted by name, and returns the names of the others. */
-    private SortedSet<String> listConsumers(String stream, List<Consumer> consumers) throws QueryFault, Unlisted {
+    private SortedSet<String> listConsumers(String stream, List<Consumer> consumers)
+            throws QueryFault, ListingException {
         SortedSet<String> unreachable =
                 JetStreamList.read(account, "CONSUMER.LIST." + stream, "consumers", LIST_TIMEOUT, info -> {
                     Position delivered = position(info.path("delivered"));
@@ -121,7 +122,7 @@ public record StreamInspector(ClusterQuery account) {
         var consumers = new ArrayList<Consumer>();
         try {
             listConsumers(stream, consumers);
-        } catch (Unlisted e) {
+        } catch (ListingException e) {
             return 0;
         }
         return consumers.size();
@@ -130,8 +131,9 @@ public record StreamInspector(ClusterQuery account) {
     /** Lists the consumers of a stream, including those without a leader; empty if the request fails. */
     public Optional<Set<String>> consumerNames(String stream) throws QueryFault {
         try {
-            return Optional.of(JetStreamList.names(account, "CONSUMER.NAMES." + stream, "consumers", REQUEST_TIMEOUT));
-        } catch (Unlisted e) {
+            return Optional.of(
+                    JetStreamList.readNames(account, "CONSUMER.NAMES." + stream, "consumers", REQUEST_TIMEOUT));
+        } catch (ListingException e) {
             return Optional.empty();
         }
     }
@@ -139,8 +141,8 @@ public record StreamInspector(ClusterQuery account) {
     /** Lists the account's streams, including those without a leader. */
     public SortedSet<String> streamNames() throws QueryFault {
         try {
-            return JetStreamList.names(account, "STREAM.NAMES", "streams", REQUEST_TIMEOUT);
-        } catch (Unlisted e) {
+            return JetStreamList.readNames(account, "STREAM.NAMES", "streams", REQUEST_TIMEOUT);
+        } catch (ListingException e) {
             throw QueryFault.lost("The streams of the account cannot be listed: " + e.getMessage() + ".");
         }
     }
@@ -153,7 +155,7 @@ public record StreamInspector(ClusterQuery account) {
                 JsonNode config = info.path("config");
                 all.add(new StreamSources(config.path("name").asText(), BackupFile.sources(config)));
             });
-        } catch (Unlisted e) {
+        } catch (ListingException e) {
             // The list only feeds a warning, so a part of it is good enough.
         }
         return all;

@@ -2,7 +2,7 @@ package io.stretchc.backups.manifest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * {@code nats} CLI.
  *
  * @param version the version of the server that wrote the archive
- * @param taken when the backup was requested, truncated to seconds
+ * @param createdAt when the backup was requested, truncated to seconds
  * @param state the state of the stream when the archive was begun; the archive may also have later messages
- * @param live the fingerprint of the stream and its consumers at that time; empty if they could not be read
+ * @param fingerprint the fingerprint of the stream and its consumers at that time; empty if they could not be read
  * @param config the configuration of the stream, as JSON
  * @param consumers the consumers with their positions, including those that the archive lacks
  * @param unreachableConsumers the consumers that had no leader, so that the backup lacks their current positions
@@ -26,17 +26,17 @@ public record BackupManifest(
         @JsonProperty("cluster") String cluster,
         @JsonProperty("server_version") ServerVersion version,
         @JsonProperty("archive") ArchiveFormat format,
-        @JsonProperty("taken") Instant taken,
+        @JsonProperty("taken") Instant createdAt,
         @JsonProperty("state") State state,
-        @JsonProperty("live") String live,
-        @JsonProperty("files") List<FileSum> files,
-        @JsonProperty("config") @Key(json = true) String config,
+        @JsonProperty("live") String fingerprint,
+        @JsonProperty("files") List<FileChecksum> files,
+        @JsonProperty("config") @Stored(isRawJson = true) String config,
         @JsonProperty("consumers") List<Consumer> consumers,
 
-        @JsonProperty("unreachable_consumers") @Key(optional = true)
+        @JsonProperty("unreachable_consumers") @Stored(optional = true)
         List<String> unreachableConsumers) {
     public BackupManifest {
-        files = files.stream().sorted(Comparator.comparing(FileSum::name)).toList();
+        files = files.stream().sorted(Comparator.comparing(FileChecksum::name)).toList();
         consumers =
                 consumers.stream().sorted(Comparator.comparing(Consumer::name)).toList();
     }
@@ -53,7 +53,7 @@ public record BackupManifest(
      *
      * @param sha256 the digest in hexadecimal digits
      */
-    public record FileSum(
+    public record FileChecksum(
             @JsonProperty("name") String name,
             @JsonProperty("bytes") long bytes,
             @JsonProperty("sha256") String sha256) {}
@@ -67,7 +67,9 @@ public record BackupManifest(
             @JsonProperty("name") String name,
             @JsonProperty("delivered") Position delivered,
             @JsonProperty("ack_floor") Position ackFloor,
-            @JsonProperty("config") @Key(json = true) String config) {}
+
+            @JsonProperty("config") @Stored(isRawJson = true)
+            String config) {}
 
     /** A position of a consumer, as a consumer sequence and a stream sequence. */
     public record Position(
@@ -82,7 +84,7 @@ public record BackupManifest(
         }
 
         /** A new backup was created. */
-        record Made(BackupManifest manifest) implements Outcome {}
+        record Created(BackupManifest manifest) implements Outcome {}
 
         /** There is a backup already, and the stream has not changed since. */
         record Unchanged(BackupManifest manifest) implements Outcome {}
@@ -90,8 +92,8 @@ public record BackupManifest(
         /**
          * No backup was created. An earlier one is left as it was.
          *
-         * @param why the reason, as a clause
+         * @param reason the reason, as a clause
          */
-        record Failed(String why) implements Outcome {}
+        record Failed(String reason) implements Outcome {}
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.backups.manifest;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -15,8 +15,8 @@ public final class DirectoryName {
 
     private DirectoryName() {}
 
-    public static String of(String name) {
-        String text = Messages.percent(name, UNESCAPED_PUNCTUATION);
+    public static String encode(String name) {
+        String text = Messages.percentEncode(name, UNESCAPED_PUNCTUATION);
         return text.isEmpty() ? "%" : text.replaceFirst("^[.]", "%2E");
     }
 
@@ -27,7 +27,7 @@ public final class DirectoryName {
         }
         try {
             String name = URLDecoder.decode(directory.replace("+", "%2B"), StandardCharsets.UTF_8);
-            return of(name).equals(directory) ? Optional.of(name) : Optional.empty();
+            return encode(name).equals(directory) ? Optional.of(name) : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

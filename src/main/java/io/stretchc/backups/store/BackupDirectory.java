@@ -2,9 +2,9 @@ package io.stretchc.backups.store;
 
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.DirectoryName;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.OwnerOnly;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -31,19 +31,19 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
         try {
             Path root = Path.of(name);
             Files.createDirectories(root.resolve(PARTIAL), OwnerOnly.directory());
-            FileChannel lock = OwnerOnly.locked(root.resolve(PARTIAL).resolve("lock"))
-                    .orElseThrow(() -> new BackupException("Another process is making a backup in " + Messages.of(name)
-                            + " now. Wait until it has ended."));
+            FileChannel lock = OwnerOnly.tryLock(root.resolve(PARTIAL).resolve("lock"))
+                    .orElseThrow(() -> new BackupException("Another process is making a backup in "
+                            + Messages.quote(name) + " now. Wait until it has ended."));
             return new BackupDirectory(root, lock);
         } catch (IOException | InvalidPathException e) {
-            throw new BackupException("The directory " + Messages.of(name)
+            throw new BackupException("The directory " + Messages.quote(name)
                     + " cannot be created or written to; check its name and permissions.");
         }
     }
 
     /** Returns the backup of a stream, which need not exist. */
     public StoredBackup backupOf(String account, String stream) {
-        return new StoredBackup(root.resolve(DirectoryName.of(account)).resolve(DirectoryName.of(stream)));
+        return new StoredBackup(root.resolve(DirectoryName.encode(account)).resolve(DirectoryName.encode(stream)));
     }
 
     /**
@@ -59,7 +59,7 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
                 AtomicFile.rename(previous, stored.directory());
             }
         } catch (IOException e) {
-            throw new BackupException("The backup in " + Messages.of(stored.directory())
+            throw new BackupException("The backup in " + Messages.quote(stored.directory())
                     + " was put aside by an interrupted run and cannot be moved back.");
         }
         try {
@@ -83,19 +83,19 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
         Path previous = partialDirectory(account, stream).resolve(PREVIOUS);
         Path destination = backupOf(account, stream).directory();
         Files.createDirectories(parent(destination), OwnerOnly.directory());
-        AtomicFile.force(staging);
+        AtomicFile.syncDirectory(staging);
         if (Files.exists(destination)) {
             AtomicFile.delete(previous);
             AtomicFile.rename(destination, previous);
         }
         AtomicFile.rename(staging, destination);
-        AtomicFile.force(parent(destination));
+        AtomicFile.syncDirectory(parent(destination));
         AtomicFile.delete(previous);
         AtomicFile.delete(partialDirectory(account, stream));
     }
 
     private Path partialDirectory(String account, String stream) {
-        return root.resolve(PARTIAL).resolve(DirectoryName.of(account)).resolve(DirectoryName.of(stream));
+        return root.resolve(PARTIAL).resolve(DirectoryName.encode(account)).resolve(DirectoryName.encode(stream));
     }
 
     private static Path parent(Path path) {

@@ -3,7 +3,7 @@ package io.stretchc.backups.store;
 import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.DirectoryName;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,22 +29,27 @@ public final class BackupSearch {
      *
      * @param account empty if it is unknown
      * @param hasManifest whether the account is from a manifest, and not only from the name of the parent directory
-     * @param made the time in the manifest, or else the modification time of {@code backup.json}
-     * @param fault why it cannot be used; empty if no problem has been found yet
+     * @param createdAt the time in the manifest, or else the modification time of {@code backup.json}
+     * @param problem why it cannot be used; empty if no problem has been found yet
      */
-    public record Found(
-            StoredBackup backup, String account, boolean hasManifest, String stream, Instant made, String fault) {}
+    public record Candidate(
+            StoredBackup backup,
+            String account,
+            boolean hasManifest,
+            String stream,
+            Instant createdAt,
+            String problem) {}
 
     /** Returns all backups, in the order of their paths. */
-    public static List<Found> below(String name) throws BackupException {
+    public static List<Candidate> findBelow(String name) throws BackupException {
         Path root;
         try {
             root = Path.of(name);
         } catch (InvalidPathException e) {
-            throw new BackupException("The name " + Messages.of(name) + " is not a valid path.");
+            throw new BackupException("The name " + Messages.quote(name) + " is not a valid path.");
         }
         if (!Files.isDirectory(root)) {
-            throw new BackupException("There is no directory " + Messages.of(name) + ".");
+            throw new BackupException("There is no directory " + Messages.quote(name) + ".");
         }
         try (Stream<Path> all = Files.find(
                 root, MAX_DEPTH, (path, attributes) -> attributes.isDirectory() && !isPartial(root.relativize(path)))) {
@@ -54,7 +59,8 @@ public final class BackupSearch {
                     .map(b -> identify(b, root))
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new BackupException("The directory " + Messages.of(name) + " cannot be read; check its permissions.");
+            throw new BackupException(
+                    "The directory " + Messages.quote(name) + " cannot be read; check its permissions.");
         }
     }
 
@@ -62,17 +68,18 @@ public final class BackupSearch {
         return ("/" + relativePath + "/").contains("/" + BackupDirectory.PARTIAL + "/");
     }
 
-    private static Found identify(StoredBackup backup, Path root) {
+    private static Candidate identify(StoredBackup backup, Path root) {
         try {
             Optional<BackupManifest> manifest = backup.manifest();
             if (manifest.isPresent()) {
                 BackupManifest saved = manifest.get();
-                return new Found(backup, saved.account(), /* hasManifest= */ true, saved.stream(), saved.taken(), "");
+                return new Candidate(
+                        backup, saved.account(), /* hasManifest= */ true, saved.stream(), saved.createdAt(), "");
             }
             BackupFile file = backup.file();
-            Instant createdAt = Files.getLastModifiedTime(backup.directory().resolve(StoredBackup.FILE))
+            Instant createdAt = Files.getLastModifiedTime(backup.directory().resolve(StoredBackup.BACKUP_JSON))
                     .toInstant();
-            return new Found(
+            return new Candidate(
                     backup,
                     accountFromParentDirectory(backup, root),
                     /* hasManifest= */ false,
@@ -93,7 +100,7 @@ public final class BackupSearch {
         return name == null ? "" : DirectoryName.decode(name.toString()).orElse("");
     }
 
-    private static Found unreadable(StoredBackup backup, String problem) {
-        return new Found(backup, "", /* hasManifest= */ false, "", Instant.EPOCH, problem);
+    private static Candidate unreadable(StoredBackup backup, String problem) {
+        return new Candidate(backup, "", /* hasManifest= */ false, "", Instant.EPOCH, problem);
     }
 }

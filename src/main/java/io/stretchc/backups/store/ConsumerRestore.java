@@ -7,7 +7,7 @@ import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Set;
  * Recreates the durable consumers that the manifest of a backup has and its archive lacks. Up to 2.14, an archive has
  * only the consumers that are stored on the stream leader; from 2.15 on, it has none if any was unreachable.
  */
-public record ConsumerRestore(StoredBackup.Whole backup) {
+public record ConsumerRestore(StoredBackup.Verified backup) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Returns the consumers to recreate. */
@@ -36,7 +36,7 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         var remarks = new ArrayList<String>();
         List<String> recreated = consumers().stream().map(Consumer::name).toList();
         if (!recreated.isEmpty()) {
-            remarks.add(Messages.text("""
+            remarks.add(Messages.format("""
                     Recreated from the manifest: %s. [It resumes after its|They resume after their] acknowledgement
                     floor, so some messages may be redelivered.""", recreated));
         }
@@ -44,7 +44,7 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         if (!recreated.isEmpty()
                 && backup.file().removesAcknowledgedMessages()
                 && !backup.contents().consumers().isEmpty()) {
-            remarks.add(Messages.text(
+            remarks.add(Messages.format(
                     """
                     WARNING: with %s retention, nats-server may have removed messages that only these consumers needed,
                     before they existed again. The backup has %s [message|messages].""", backup.file().retention(), backup.file().counts().messages()));
@@ -55,19 +55,19 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
         List<String> absent =
                 unreachable.stream().filter(name -> !recreated.contains(name)).toList();
         if (!outdated.isEmpty()) {
-            remarks.add(Messages.text("""
+            remarks.add(Messages.format("""
                     %s had no leader during the backup, so [its position is|their positions are] older, or
                     reset.""", outdated));
         }
         if (!absent.isEmpty()) {
-            remarks.add(Messages.text("""
+            remarks.add(Messages.format("""
                     NOT RESTORED: %s had no leader during the backup. Create [it|them] again.""", absent));
         }
         return remarks;
     }
 
     /** Creates the consumers that do not exist yet, and so can be retried. Returns why some are still missing. */
-    public Optional<String> create(ClusterQuery account) throws QueryFault {
+    public Optional<String> createMissing(ClusterQuery account) throws QueryFault {
         String stream = backup.file().stream();
         var inspector = new StreamInspector(account);
         Optional<StreamInspector.Info> info = inspector.info(stream);
@@ -88,8 +88,8 @@ public record ConsumerRestore(StoredBackup.Whole backup) {
             Optional<String> error = reply instanceof ClusterQuery.Reply.Answer
                     ? reply.error().map(JetStreamApiError::text)
                     : Optional.of("no response");
-            error.ifPresent(
-                    reason -> failures.add(Messages.of(consumer.name()) + " (" + Messages.sentence(reason) + ")"));
+            error.ifPresent(reason ->
+                    failures.add(Messages.quote(consumer.name()) + " (" + Messages.sanitizeSentence(reason) + ")"));
         }
         return failures.isEmpty() ? Optional.empty() : Optional.of("cannot create " + String.join(", ", failures));
     }

@@ -57,7 +57,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
     private record Verification(ArchiveContents contents, String sha256, long crc) {}
 
     @Override
-    public void more(byte[] chunk) throws IOException {
+    public void accept(byte[] chunk) throws IOException {
         Channels.newOutputStream(channel).write(chunk);
         size += chunk.length;
         pipe.write(chunk);
@@ -68,7 +68,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
     Received finish() throws IOException {
         pipe.close();
         channel.force(/* metaData= */ true);
-        Verification verified = Threads.result(verification, IOException.class, InterruptedIOException::new);
+        Verification verified = Threads.await(verification, IOException.class, InterruptedIOException::new);
         if (checksumOnDisk() != verified.crc()) {
             throw new IOException("the file does not hold the bytes that were written to it");
         }
@@ -84,7 +84,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
     /** Consumes all chunks, even after finding damage, so that the receiving thread never blocks. */
     private static Verification verify(InputStream chunks, LongConsumer progress) throws IOException {
         var crc = new CRC32C();
-        MessageDigest digest = Sha256.begin();
+        MessageDigest digest = Sha256.newDigest();
         var in = new DigestInputStream(new CheckedInputStream(chunks, crc), digest);
         ArchiveContents contents;
         try {

@@ -40,7 +40,7 @@ final class SavedConsumers {
 
     private void add(ConsumerState state) {
         ConsumerState.Now progress = state.now();
-        if (state.unseen()) {
+        if (state.isListedOnly()) {
             unreachable.add(state.name());
         } else if (!state.durable()) {
             unreachable.remove(state.name());
@@ -49,7 +49,7 @@ final class SavedConsumers {
             consumers.put(state.name(), new Consumer(state.name(), START, START, state.json()));
         } else {
             unreachable.remove(state.name());
-            var delivered = new Position(progress.deliveredConsumer(), progress.delivered());
+            var delivered = new Position(progress.deliveredConsumerSequence(), progress.delivered());
             var ackFloor = new Position(progress.ackFloorConsumer(), progress.ackFloor());
             consumers.put(state.name(), new Consumer(state.name(), delivered, ackFloor, state.json()));
         }

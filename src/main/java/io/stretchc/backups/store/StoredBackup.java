@@ -7,13 +7,13 @@ import io.stretchc.backups.codec.BackupCodec;
 import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.manifest.ArchiveFormat;
 import io.stretchc.backups.manifest.BackupManifest;
-import io.stretchc.backups.manifest.BackupManifest.FileSum;
+import io.stretchc.backups.manifest.BackupManifest.FileChecksum;
 import io.stretchc.cluster.observe.JetStreamApiError;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.FileHash;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public record StoredBackup(Path directory) {
     /** The name of the {@link BackupFile}. */
-    public static final String FILE = "backup.json";
+    public static final String BACKUP_JSON = "backup.json";
 
     public static final String MANIFEST = "stretchc.json";
 
@@ -58,7 +58,7 @@ public record StoredBackup(Path directory) {
      * @param manifest empty if another program created the backup
      * @param sha256 the digest of the archive
      */
-    public record Whole(
+    public record Verified(
             Path directory,
             Path archive,
             BackupFile file,
@@ -66,10 +66,10 @@ public record StoredBackup(Path directory) {
             ArchiveContents contents,
             String sha256) {
         /** Returns why a server version cannot restore the backup; empty if it can. */
-        public Optional<String> refusal(ServerVersion version) {
+        public Optional<String> whyNotRestorable(ServerVersion version) {
             return contents.format().isRestorableBy(version)
                     ? Optional.empty()
-                    : Optional.of(Messages.text("""
+                    : Optional.of(Messages.format("""
                     The backup in `%s` was made by nats-server 2.15 or later, and nats-server %s cannot read that
                     format.""", directory, version));
         }
@@ -89,8 +89,8 @@ public record StoredBackup(Path directory) {
                     UNPACK_TIMEOUT.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
             LOG.debug("Restoring stream {} from {}", file.stream(), archive);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(archive), BUFFER_BYTES)) {
-                String answer =
-                        transfer.restore(file.stream(), file.request(tags, replicas), unpackTimeout, maxBytes -> {
+                String answer = transfer.restore(
+                        file.stream(), file.restoreRequest(tags, replicas), unpackTimeout, maxBytes -> {
                             byte[] chunk = in.readNBytes(maxBytes);
                             progress.accept(chunk.length);
                             return chunk;
@@ -106,7 +106,7 @@ public record StoredBackup(Path directory) {
 
     /** Returns whether the directory looks like a backup, complete or not. */
     public boolean exists() {
-        return Files.isRegularFile(directory.resolve(FILE), LinkOption.NOFOLLOW_LINKS)
+        return Files.isRegularFile(directory.resolve(BACKUP_JSON), LinkOption.NOFOLLOW_LINKS)
                 || !findArchives().isEmpty()
                 || Files.isRegularFile(directory.resolve(MANIFEST), LinkOption.NOFOLLOW_LINKS);
     }
@@ -125,17 +125,17 @@ public record StoredBackup(Path directory) {
         if (reading instanceof BackupCodec.Reading.Good good) {
             return Optional.of(good.manifest());
         }
-        throw unusable("Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).why() + ".");
+        throw unusable("Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).reason() + ".");
     }
 
     /** Reads only {@code backup.json}. */
     public BackupFile file() throws BackupException {
-        Path path = directory.resolve(FILE);
+        Path path = directory.resolve(BACKUP_JSON);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw unusable("It lacks the file " + FILE + ".");
+            throw unusable("It lacks the file " + BACKUP_JSON + ".");
         }
         return BackupFile.read(readText(path))
-                .orElseThrow(() -> unusable("Its file " + FILE + " is not in the format of the nats CLI."));
+                .orElseThrow(() -> unusable("Its file " + BACKUP_JSON + " is not in the format of the nats CLI."));
     }
 
     /** Returns whether all files have the size and the checksum in the manifest. The archive is not decompressed. */
@@ -152,7 +152,7 @@ public record StoredBackup(Path directory) {
      * Verifies the backup in one pass: compares the files with the manifest, if there is one, and reads the archive to
      * its end.
      */
-    public Whole check() throws BackupException {
+    public Verified verify() throws BackupException {
         Optional<BackupManifest> manifest = manifest();
         BackupFile file = file();
         List<Path> archives = findArchives();
@@ -166,7 +166,8 @@ public record StoredBackup(Path directory) {
         Path archive = archives.get(0);
         try {
             if (manifest.isPresent()) {
-                checkAgainstManifest(manifest.get(), file, FILE::equals); // The archive is hashed while it is read.
+                checkAgainstManifest(
+                        manifest.get(), file, BACKUP_JSON::equals); // The archive is hashed while it is read.
             }
             return readArchive(archive, file, manifest);
         } catch (IOException e) {
@@ -175,9 +176,9 @@ public record StoredBackup(Path directory) {
     }
 
     /** Verifies and hashes the archive. A wrong checksum is reported in preference to the damage that it explains. */
-    private Whole readArchive(Path archive, BackupFile file, Optional<BackupManifest> manifest)
+    private Verified readArchive(Path archive, BackupFile file, Optional<BackupManifest> manifest)
             throws BackupException, IOException {
-        MessageDigest digest = Sha256.begin();
+        MessageDigest digest = Sha256.newDigest();
         try (var in =
                 new DigestInputStream(new BufferedInputStream(Files.newInputStream(archive), BUFFER_BYTES), digest)) {
             ArchiveContents contents = null;
@@ -195,7 +196,7 @@ public record StoredBackup(Path directory) {
             if (contents == null) {
                 throw Objects.requireNonNull(damage);
             }
-            return new Whole(directory, archive, file, manifest, checkMessageCount(contents, file), hash);
+            return new Verified(directory, archive, file, manifest, checkMessageCount(contents, file), hash);
         }
     }
 
@@ -213,8 +214,8 @@ public record StoredBackup(Path directory) {
      */
     private void checkAgainstManifest(BackupManifest manifest, BackupFile file, Predicate<String> isHashed)
             throws BackupException, IOException {
-        for (FileSum checksum : manifest.files()) {
-            if (!checksum.name().equals(FILE) && !ARCHIVE_NAMES.contains(checksum.name())) {
+        for (FileChecksum checksum : manifest.files()) {
+            if (!checksum.name().equals(BACKUP_JSON) && !ARCHIVE_NAMES.contains(checksum.name())) {
                 throw unusable("Its manifest names a file that does not belong to a backup.");
             }
             Path path = directory.resolve(checksum.name());
@@ -246,7 +247,7 @@ public record StoredBackup(Path directory) {
                 && file.counts().messages() > 0
                 && contents.messages() < file.counts().messages()
                 && contents.lastSequence() < file.counts().lastSequence()) {
-            throw unusable("Its archive holds " + contents.messages() + " messages, but " + FILE + " says "
+            throw unusable("Its archive holds " + contents.messages() + " messages, but " + BACKUP_JSON + " says "
                     + file.counts().messages() + ".");
         }
         return contents;
@@ -265,14 +266,14 @@ public record StoredBackup(Path directory) {
 
     private String readText(Path path) throws BackupException {
         try {
-            InputFile.checkOwn(path);
+            InputFile.checkRegularFile(path);
             return new String(InputFile.read(path, MAX_TEXT_BYTES), StandardCharsets.UTF_8);
-        } catch (InputFile.Unreadable e) {
-            throw unusable("Its file " + path.getFileName() + " cannot be read: " + e.why() + ".");
+        } catch (InputFile.UnreadableException e) {
+            throw unusable("Its file " + path.getFileName() + " cannot be read: " + e.reason() + ".");
         }
     }
 
     private BackupException unusable(String reason) {
-        return new BackupException("The backup in " + Messages.of(directory) + " cannot be used. " + reason);
+        return new BackupException("The backup in " + Messages.quote(directory) + " cannot be used. " + reason);
     }
 }

@@ -6,7 +6,7 @@ import io.stretchc.backups.codec.BackupCodec;
 import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest;
-import io.stretchc.backups.manifest.BackupManifest.FileSum;
+import io.stretchc.backups.manifest.BackupManifest.FileChecksum;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.backups.store.Transfer.Scope;
 import io.stretchc.cluster.observe.QueryFault;
@@ -71,7 +71,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
      *
      * @param progress receives the number of decompressed bytes that have arrived since its last call
      */
-    public Outcome take(Target target, LongConsumer progress) throws QueryFault, BackupException {
+    public Outcome backUp(Target target, LongConsumer progress) throws QueryFault, BackupException {
         String lastFailure = "";
         for (int failedAttempts = 0; failedAttempts < MAX_ATTEMPTS; failedAttempts++) {
             try {
@@ -79,7 +79,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
             } catch (TransferException e) {
                 lastFailure = String.valueOf(e.getMessage());
                 logFailure(target, failedAttempts, lastFailure);
-                if (!e.passing()) {
+                if (!e.isRetryable()) {
                     break;
                 }
             } catch (DamagedArchiveException e) {
@@ -98,7 +98,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         Optional<BackupManifest> previous = directory.intactManifest(target.account(), target.stream());
         if (previous.isPresent()
                 && inspection.isPresent()
-                && previous.get().live().equals(inspection.get().fingerprint())
+                && previous.get().fingerprint().equals(inspection.get().fingerprint())
                 && previous.get().cluster().equals(target.cluster())) {
             progress.accept(previous.get().state().bytes());
             LOG.debug("{}/{} is unchanged since its last backup", target.account(), target.stream());
@@ -133,7 +133,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 staging.resolve(INCOMING_FILE),
                 staging.resolve(contents.format().fileName()));
         String text = file.text();
-        writeDurably(staging.resolve(StoredBackup.FILE), text);
+        writeDurably(staging.resolve(StoredBackup.BACKUP_JSON), text);
         // A lower last sequence means that the stream was recreated, and the old consumers are not its own.
         previous.filter(old -> old.cluster().equals(target.cluster()))
                 .filter(old -> old.state().lastSequence() <= file.counts().lastSequence())
@@ -148,8 +148,8 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 file.counts(),
                 inspection.map(StreamInspector.Inspection::fingerprint).orElse(""),
                 List.of(
-                        checksumOf(StoredBackup.FILE, text),
-                        new FileSum(contents.format().fileName(), archive.bytes(), archive.sha256())),
+                        checksumOf(StoredBackup.BACKUP_JSON, text),
+                        new FileChecksum(contents.format().fileName(), archive.bytes(), archive.sha256())),
                 file.configJson(),
                 consumers.all(),
                 consumers.unreachable(contents.consumers()));
@@ -161,7 +161,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 target.stream(),
                 archive.bytes(),
                 archive.sha256());
-        return new Outcome.Made(manifest);
+        return new Outcome.Created(manifest);
     }
 
     /** Without a meta leader, STREAM.INFO fails (503/10008), but the archive can still be made. */
@@ -169,8 +169,8 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         return new StreamInspector(accounts.query(target.account())).inspect(target.stream());
     }
 
-    private static FileSum checksumOf(String name, String text) {
-        return new FileSum(name, text.getBytes(StandardCharsets.UTF_8).length, Sha256.hex(text));
+    private static FileChecksum checksumOf(String name, String text) {
+        return new FileChecksum(name, text.getBytes(StandardCharsets.UTF_8).length, Sha256.hex(text));
     }
 
     private static void writeDurably(Path path, String text) throws IOException {

@@ -7,12 +7,12 @@ import java.time.Duration;
 public interface Transfer extends AutoCloseable {
     /** Receives an archive chunk by chunk. An exception ends the transfer. */
     interface Sink {
-        void more(byte[] chunk) throws IOException;
+        void accept(byte[] chunk) throws IOException;
     }
 
     /** Provides an archive chunk by chunk. An empty chunk marks the end. */
     interface Source {
-        byte[] more(int maxBytes) throws IOException;
+        byte[] nextChunk(int maxBytes) throws IOException;
     }
 
     /** What an archive is to contain. */

@@ -2,18 +2,18 @@ package io.stretchc.backups.store;
 
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The transfer of an archive failed. The message is a clause, and quotes the server if it gave a reason. */
 public final class TransferException extends Exception {
-    private final boolean passing;
+    private final boolean isRetryable;
     private final transient @Nullable JetStreamApiError error;
 
     private TransferException(String message, boolean retryable, @Nullable JetStreamApiError error) {
         super(message);
-        this.passing = retryable;
+        this.isRetryable = retryable;
         this.error = error;
     }
 
@@ -36,12 +36,12 @@ public final class TransferException extends Exception {
 
     /** Wraps an error of the JetStream API. It is retryable if its status is 503. */
     public static TransferException of(JetStreamApiError error) {
-        return new TransferException(Messages.sentence(error.text()), error.isUnavailable(), error);
+        return new TransferException(Messages.sanitizeSentence(error.text()), error.isUnavailable(), error);
     }
 
     /** Returns whether another attempt may succeed. */
-    public boolean passing() {
-        return passing;
+    public boolean isRetryable() {
+        return isRetryable;
     }
 
     /** Returns the error that the server reported; empty if the transfer failed for another reason. */

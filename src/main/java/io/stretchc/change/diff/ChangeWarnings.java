@@ -2,17 +2,17 @@ package io.stretchc.change.diff;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
-import io.stretchc.change.diff.ServerChange.Judged;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.RouteLogin;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ final class ChangeWarnings {
         collector.warnings.addAll(routeWarnings(servers));
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         if (!before.backbone().routes().equals(after.backbone().routes())) {
-            RouteLogin.changed(after.backbone())
+            RouteAuthorization.describeRouteChange(after.backbone())
                     .ifPresent(t -> collector.warnings.add(new Warning(Warning.Kind.FILES, t)));
         }
         collector.checkAddresses(servers);
@@ -69,7 +69,7 @@ final class ChangeWarnings {
     }
 
     private void checkStreams(List<StreamChange> streams, @Nullable ServerVersion declared) {
-        ServerVersion version = declared == null ? KnownReleases.newest() : declared;
+        ServerVersion version = declared == null ? KnownVersions.newest() : declared;
         var streamsByImmutableSetting = new TreeMap<String, List<String>>();
         streams.forEach(s -> s.settings().stream()
                 .filter(c -> !StreamUpdateRules.accepts(c, version))
@@ -88,7 +88,7 @@ final class ChangeWarnings {
         if (!truncated.isEmpty()) {
             add(Warning.Kind.LIMITS, """
                     nats-server deletes the messages that are beyond the new limits of %s, as soon as the change is
-                    applied. `stretchc backup` keeps them.""", Messages.all(truncated));
+                    applied. `stretchc backup` keeps them.""", Messages.quoteAll(truncated));
         }
     }
 
@@ -123,7 +123,7 @@ final class ChangeWarnings {
         if (version != null && newVersion != null && !version.equals(newVersion)) {
             String advice = Upgrades.isUpgrade(version, newVersion)
                     ? describeUpgrade(version, newVersion)
-                    : Messages.joined("""
+                    : Messages.joinLines("""
                     Servers of an older release do not serve streams and consumers with settings that only the newer one
                     has, so restart one first, and look at its streams.""");
             add(Warning.Kind.RELEASE, """
@@ -138,14 +138,14 @@ final class ChangeWarnings {
         if (path.size() == 1) {
             return first;
         }
-        String harm = Upgrades.harm(from, to).orElseThrow();
-        return Messages.text("""
+        String harm = Upgrades.describeIncompatibility(from, to).orElseThrow();
+        return Messages.format("""
                 %s All servers run %s in between: %s and %s must not run side by side, since %s.
                 """, first, path.get(0), from, to, harm);
     }
 
     private static String quoteOrNone(String value) {
-        return value.isEmpty() ? "none" : Messages.of(value);
+        return value.isEmpty() ? "none" : Messages.quote(value);
     }
 
     private void checkMembership(List<ServerChange> servers) {
@@ -241,16 +241,16 @@ final class ChangeWarnings {
         Map<SettingChange, List<ServerName>> lowered = new LinkedHashMap<>();
         for (ServerChange server : servers) {
             server.settings().stream()
-                    .map(Judged::change)
+                    .map(ClassifiedChange::change)
                     .filter(ChangeWarnings::isLoweredLimit)
                     .forEach(c ->
                             lowered.computeIfAbsent(c, k -> new ArrayList<>()).add(server.name()));
         }
-        lowered.forEach((c, names) -> warnOfLoweredLimit(c, " on " + Messages.all(names)));
+        lowered.forEach((c, names) -> warnOfLoweredLimit(c, " on " + Messages.quoteAll(names)));
         accounts.forEach(a -> a.settings().stream()
-                .map(Judged::change)
+                .map(ClassifiedChange::change)
                 .filter(ChangeWarnings::isLoweredLimit)
-                .forEach(c -> warnOfLoweredLimit(c, " in " + Messages.of(a.cluster()))));
+                .forEach(c -> warnOfLoweredLimit(c, " in " + Messages.quote(a.cluster()))));
     }
 
     private static boolean isLoweredLimit(SettingChange change) {
@@ -258,8 +258,8 @@ final class ChangeWarnings {
     }
 
     private void warnOfLoweredLimit(SettingChange change, String where) {
-        String before = change.written(change.before());
-        String after = change.written(change.after());
+        String before = change.formatValue(change.before());
+        String after = change.formatValue(change.after());
         add(Warning.Kind.LIMITS, """
                 The limit `%s` shrinks from %s to %s%s. Check first that less is in use.
                 """, change.name(), before, after, where);

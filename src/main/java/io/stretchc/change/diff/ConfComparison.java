@@ -1,24 +1,24 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
-import io.stretchc.change.diff.ServerChange.Judged;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Place;
-import io.stretchc.compiler.conf.ConfBlock.Unset;
+import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.compiler.conf.ConfMeaning;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.importer.ComparableSettings;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.importer.ToldSettings;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Secrets;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,16 +59,16 @@ public final class ConfComparison {
     /** Adds what a server needs besides its configuration: new files, and new variables, which need a restart. */
     private ServerChange withRequirements(ServerChange change, ServerConf running, String text, String accounts) {
         List<ConfBlock> parts = List.of(SettingChanges.read(text, ""), SettingChanges.read(accounts, ""));
-        Set<String> known = running.files();
+        Set<String> known = running.referencedFiles();
         Stream.concat(
                         Stream.of("accounts.conf"),
-                        parts.stream().map(ServerConf::files).flatMap(Set::stream))
+                        parts.stream().map(ServerConf::referencedFiles).flatMap(Set::stream))
                 .map(f -> f.replaceFirst("^(\\.\\./)+", ""))
                 .filter(f -> !f.isEmpty() && known.stream().noneMatch(k -> ("/" + k).endsWith("/" + f)))
                 .forEach(newFiles::add);
         ServerChange result = change;
         for (ConfBlock part : parts) {
-            for (Judged variable : ServerComparison.newVariables(part, running.environment())) {
+            for (ClassifiedChange variable : ServerComparison.newVariables(part, running.environmentVariables())) {
                 result = result.withSetting(variable);
             }
         }
@@ -101,7 +101,7 @@ public final class ConfComparison {
                 continue;
             }
             String accounts = compiler.accounts(cluster).text();
-            ConfReader reader = ConfReader.compiled(accounts, environment);
+            ConfReader reader = ConfReader.forCompiled(accounts, environment);
             for (ServerModel server : cluster.all().filter(wanted).toList()) {
                 ServerConf conf = runningByName.remove(server.name().text());
                 String text = texts.get(server.name());
@@ -134,7 +134,7 @@ public final class ConfComparison {
     }
 
     static List<Warning> variableWarnings(ConfReader reader) {
-        return reader.broken().stream()
+        return reader.unreadableVariables().stream()
                 .map(text -> new Warning(Warning.Kind.VARIABLE, text))
                 .toList();
     }
@@ -143,7 +143,8 @@ public final class ConfComparison {
     static ConfBlock parseCompiled(ConfReader reader, ClusterModel cluster, ServerModel server, String text) {
         try {
             return withRouteAddresses(
-                    ConfMeaning.of(reader.read(cluster.directory() + "/" + server.file(), text)), cluster);
+                    ConfNormalizer.normalize(reader.read(cluster.directory() + "/" + server.configPath(), text)),
+                    cluster);
         } catch (ConfException e) {
             throw new IllegalStateException("a compiled configuration cannot be read", e);
         }
@@ -158,7 +159,7 @@ public final class ConfComparison {
         ConfBlock block = compiled.block("cluster");
         List<String> routes =
                 cluster.routes().stream().map(r -> "nats://" + r).sorted().toList();
-        return block.get("routes") instanceof Unset && compiled.containsKey("include")
+        return block.get("routes") instanceof UnresolvedVariable && compiled.containsKey("include")
                 ? compiled.with("cluster", block.with("routes", routes))
                 : compiled;
     }
@@ -166,9 +167,9 @@ public final class ConfComparison {
     private ServerChange compareServer(
             ClusterModel cluster, ServerModel server, ServerConf running, ConfBlock compiled) {
         var settings = new ArrayList<>(
-                Judged.classifyAll(settingChanges(server, running, compiled), reloads, cluster.version()));
+                ClassifiedChange.classifyAll(settingChanges(server, running, compiled), reloads, cluster.version()));
         if (!settings.isEmpty()) {
-            EncryptionChanges.between(running.meaning(), compiled).ifPresent(settings::add);
+            EncryptionChanges.between(running.settings(), compiled).ifPresent(settings::add);
         }
         return ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of());
     }
@@ -177,24 +178,25 @@ public final class ConfComparison {
      * Returns the settings in which a running configuration, or a server's report of it, differs from the compiled one.
      */
     static List<SettingChange> settingChanges(ServerModel server, ServerConf running, ConfBlock compiled) {
-        ConfBlock before = maskVariables(withIncludeCollapsed(running.meaning(), compiled), compiled);
-        if (!running.named()) {
+        ConfBlock before = maskVariables(withIncludeCollapsed(running.settings(), compiled), compiled);
+        if (!running.hasExplicitName()) {
             before.put("server_name", running.name(), null);
         }
         ConfBlock routed = withEquivalentRoutes(before, server, compiled);
-        return running.reported() ? compareReported(routed, compiled) : SettingChanges.between(routed, compiled);
+        return running.isReported() ? compareReported(routed, compiled) : SettingChanges.between(routed, compiled);
     }
 
     /** Returns the names of the settings that a server reports and that differ from a configuration. */
-    public static List<String> told(ServerConf server, ConfBlock configuration) {
-        return compareReported(maskVariables(server.meaning(), configuration), configuration).stream()
+    public static List<String> namesOfReportedDifferences(ServerConf server, ConfBlock configuration) {
+        return compareReported(maskVariables(server.settings(), configuration), configuration).stream()
                 .map(SettingChange::name)
                 .toList();
     }
 
     private static List<SettingChange> compareReported(ConfBlock reported, ConfBlock configuration) {
-        ConfBlock wanted = ToldSettings.of(configuration, reported);
-        return SettingChanges.between(withoutLearnedGateways(ToldSettings.of(reported, configuration), wanted), wanted);
+        ConfBlock wanted = ComparableSettings.of(configuration, reported);
+        return SettingChanges.between(
+                withoutLearnedGateways(ComparableSettings.of(reported, configuration), wanted), wanted);
     }
 
     /** Drops from a server's report the gateway addresses that it learned from other servers. */
@@ -238,7 +240,7 @@ public final class ConfComparison {
         List<String> subset = urls.stream()
                 .map(u -> u.toString().replaceFirst("//[^/@]*@", "//"))
                 .toList();
-        String ownRoute = "nats://" + server.route();
+        String ownRoute = "nats://" + server.routeAddress();
         boolean same =
                 containsAllExcept(subset, all, ownRoute) && (learnsRoutes || containsAllExcept(all, subset, ownRoute));
         if (!same && urls.isEmpty()) {
@@ -261,7 +263,7 @@ public final class ConfComparison {
         }
         var result = new ConfBlock();
         running.forEach((name, value) -> {
-            Place place = running.place(name);
+            Location place = running.location(name);
             boolean inside = place != null
                     && Stream.of(files.split(", ", -1)).anyMatch(f -> ("/" + place.file()).endsWith("/" + f));
             result.put(inside ? "include" : name, inside ? files : value, place);
@@ -277,10 +279,10 @@ public final class ConfComparison {
         var result = new ConfBlock();
         Object secrets = running.containsKey("include") ? null : compiled.get("include");
         running.forEach((name, value) -> {
-            if (secrets == null || compiled.containsKey(name) || !Secrets.namesSecret(name)) {
-                result.put(name, maskVariables(value, compiled.get(name)), running.place(name));
+            if (secrets == null || compiled.containsKey(name) || !Secrets.isSecretKey(name)) {
+                result.put(name, maskVariables(value, compiled.get(name)), running.location(name));
             } else {
-                result.put("include", secrets, running.place(name));
+                result.put("include", secrets, running.location(name));
             }
         });
         if (secrets != null && secrets.toString().startsWith("secrets/")) {
@@ -290,7 +292,7 @@ public final class ConfComparison {
     }
 
     private static Object maskVariables(Object running, @Nullable Object compiled) {
-        if (compiled instanceof Unset) {
+        if (compiled instanceof UnresolvedVariable) {
             return compiled;
         }
         if (running instanceof ConfBlock first && compiled instanceof ConfBlock second) {
@@ -327,7 +329,8 @@ public final class ConfComparison {
             return compiled;
         }
         return running.stream()
-                .filter(r -> !others.contains(r) && (compiled instanceof Unset || hasSameIdentity(compiled, r)))
+                .filter(r ->
+                        !others.contains(r) && (compiled instanceof UnresolvedVariable || hasSameIdentity(compiled, r)))
                 .findFirst()
                 .orElse(null);
     }
@@ -335,7 +338,8 @@ public final class ConfComparison {
     private static boolean hasSameIdentity(Object compiled, Object running) {
         return compiled instanceof ConfBlock first
                 && running instanceof ConfBlock second
-                && SettingChanges.IDENTITIES.stream()
-                        .allMatch(i -> first.get(i) instanceof Unset || Objects.equals(first.get(i), second.get(i)));
+                && SettingChanges.IDENTITY_KEYS.stream()
+                        .allMatch(i -> first.get(i) instanceof UnresolvedVariable
+                                || Objects.equals(first.get(i), second.get(i)));
     }
 }

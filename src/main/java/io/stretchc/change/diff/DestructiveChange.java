@@ -1,8 +1,8 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.compiler.compile.SettingChange.How;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.template.PackagedText;
+import io.stretchc.platform.text.Messages;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -52,7 +52,7 @@ enum DestructiveChange {
         this.settings = List.of(settings.split(", ", -1));
         this.how = how;
         this.affectedServers = affectedServers;
-        String text = PackagedText.of("change/diff/transitions.txt")
+        String text = PackagedText.read("change/diff/transitions.txt")
                 .split("\n" + name() + "\n", 2)[1]
                 .split("\n\n", 2)[0];
         String[] parts = text.strip().replace('\n', ' ').split(" Way out: ", 2);
@@ -68,6 +68,6 @@ enum DestructiveChange {
 
     /** Describes the risk for the streams of these servers or accounts. */
     StreamsAtRisk describeFor(Collection<?> affected) {
-        return new StreamsAtRisk(effect.replace("{}", Messages.all(affected)), remedy);
+        return new StreamsAtRisk(effect.replace("{}", Messages.quoteAll(affected)), remedy);
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.change.diff.ServerChange.Judged;
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.conf.ConfBlock;
@@ -27,7 +27,7 @@ final class EncryptionChanges {
     private EncryptionChanges() {}
 
     /** Returns the change that loses the key between two configurations; empty if the store stays readable. */
-    static Optional<Judged> between(ConfBlock before, ConfBlock after) {
+    static Optional<ClassifiedChange> between(ConfBlock before, ConfBlock after) {
         Object old = findSetting(before, KEY_SETTINGS);
         Object key = findSetting(after, KEY_SETTINGS);
         if (old == null || !after.containsKey("jetstream")) {
@@ -43,7 +43,7 @@ final class EncryptionChanges {
     /**
      * Returns the change for an unexplained difference, which may be the key; empty if the server has no encryption.
      */
-    static Optional<Judged> unverified(ConfBlock after) {
+    static Optional<ClassifiedChange> unverified(ConfBlock after) {
         return Optional.ofNullable(findSetting(after, KEY_SETTINGS)).map(key -> keyChange(KEY_UNVERIFIED, How.CHANGED));
     }
 
@@ -77,7 +77,7 @@ final class EncryptionChanges {
 
     /** A key in a running configuration cannot be compared with a variable that only the server knows. */
     private static boolean mayBeSame(Object old, @Nullable Object key) {
-        return old.equals(key) || (old instanceof String && key instanceof ConfBlock.Unset);
+        return old.equals(key) || (old instanceof String && key instanceof ConfBlock.UnresolvedVariable);
     }
 
     private static @Nullable Object findSetting(ConfBlock configuration, Set<String> names) {
@@ -88,8 +88,8 @@ final class EncryptionChanges {
                 .orElse(null);
     }
 
-    private static Judged keyChange(String kind, How how) {
-        return new Judged(
+    private static ClassifiedChange keyChange(String kind, How how) {
+        return new ClassifiedChange(
                 new SettingChange(kind, kind, how, "(the key in use)", ""),
                 new ReloadTable.Verdict(/* reloads= */ false, "the store is unreadable without its key"));
     }

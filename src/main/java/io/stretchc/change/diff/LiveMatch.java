@@ -1,7 +1,7 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
-import io.stretchc.change.diff.ServerChange.Judged;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -45,7 +45,7 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
     /** Returns the differences in the settings that the server reports. */
     public List<SettingChange> reportedDifferences() {
         return difference.settings().stream()
-                .map(Judged::change)
+                .map(ClassifiedChange::change)
                 .filter(change -> !change.kind().equals(SnapshotComparison.DIGEST))
                 .toList();
     }
@@ -61,7 +61,7 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
             return difference;
         }
         ServerChange merged = declared;
-        for (Judged observed : difference.settings()) {
+        for (ClassifiedChange observed : difference.settings()) {
             if (declared.settings().stream().noneMatch(known -> known.change().equals(observed.change()))) {
                 merged = merged.withSetting(observed);
             }

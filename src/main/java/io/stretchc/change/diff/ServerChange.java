@@ -24,7 +24,7 @@ public record ServerChange(
         ServerName name,
         String cluster,
         Effect effect,
-        List<Judged> settings,
+        List<ClassifiedChange> settings,
         boolean accountsChange,
         @Nullable Former former) {
     /** No running cluster can change this setting: servers reload it, and then belong to other Raft groups. */
@@ -64,26 +64,26 @@ public record ServerChange(
     }
 
     /** A setting that differs, and whether a running server can reload it. */
-    public record Judged(SettingChange change, ReloadTable.Verdict verdict) {
-        static Judged versionChange(ServerVersion before, ServerVersion after) {
-            return new Judged(
+    public record ClassifiedChange(SettingChange change, ReloadTable.Verdict verdict) {
+        static ClassifiedChange versionChange(ServerVersion before, ServerVersion after) {
+            return new ClassifiedChange(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
                     new ReloadTable.Verdict(/* reloads= */ false, "another program"));
         }
 
-        static List<Judged> classifyAll(
+        static List<ClassifiedChange> classifyAll(
                 List<SettingChange> changes, ReloadTable reloads, @Nullable ServerVersion version) {
             return changes.stream().map(c -> classify(c, reloads, version)).toList();
         }
 
         /** Looks up whether a server of this version can reload a setting. */
-        static Judged classify(SettingChange change, ReloadTable reloads, @Nullable ServerVersion version) {
+        static ClassifiedChange classify(SettingChange change, ReloadTable reloads, @Nullable ServerVersion version) {
             if (!change.kind().equals(CLUSTER_NAME)) {
-                return new Judged(
+                return new ClassifiedChange(
                         change, reloads.verdict(change.kind(), change.how().word(), version));
             }
             String basis = renamesCluster(change) ? "must never change" : "used from the next start on";
-            return new Judged(change, new ReloadTable.Verdict(/* reloads= */ false, basis));
+            return new ClassifiedChange(change, new ReloadTable.Verdict(/* reloads= */ false, basis));
         }
     }
 
@@ -101,11 +101,12 @@ public record ServerChange(
     }
 
     /** Creates the change of a server that stays, from its own changed settings and those of the accounts. */
-    static ServerChange ofSettings(ServerName name, String cluster, List<Judged> settings, List<Judged> accounts) {
+    static ServerChange ofSettings(
+            ServerName name, String cluster, List<ClassifiedChange> settings, List<ClassifiedChange> accounts) {
         return new ServerChange(name, cluster, effectOf(settings, accounts), settings, !accounts.isEmpty(), null);
     }
 
-    private static Effect effectOf(List<Judged> settings, List<Judged> accounts) {
+    private static Effect effectOf(List<ClassifiedChange> settings, List<ClassifiedChange> accounts) {
         if (settings.isEmpty() && accounts.isEmpty()) {
             return Effect.NONE;
         }
@@ -113,15 +114,16 @@ public record ServerChange(
             return Effect.IMPOSSIBLE;
         }
         boolean canReload = Stream.concat(settings.stream(), accounts.stream())
-                .allMatch(setting -> setting.verdict().reloads());
+                .allMatch(setting -> setting.verdict().isReloadable());
         return canReload ? Effect.RELOAD : Effect.RESTART;
     }
 
     /** Adds a changed setting, and raises the effect to a reload or a restart if the setting needs it. */
-    ServerChange withSetting(Judged setting) {
-        Effect required = setting.verdict().reloads() ? Effect.RELOAD : Effect.RESTART;
+    ServerChange withSetting(ClassifiedChange setting) {
+        Effect required = setting.verdict().isReloadable() ? Effect.RELOAD : Effect.RESTART;
         Effect combined = effect == Effect.NONE || effect == Effect.RELOAD ? required : effect;
-        List<Judged> all = Stream.concat(settings.stream(), Stream.of(setting)).toList();
+        List<ClassifiedChange> all =
+                Stream.concat(settings.stream(), Stream.of(setting)).toList();
         return new ServerChange(name, cluster, combined, all, accountsChange, former);
     }
 
@@ -155,9 +157,9 @@ public record ServerChange(
     }
 
     /** Returns the settings that cause the effect, by name. */
-    public List<Judged> deciding() {
+    public List<ClassifiedChange> decidingSettings() {
         return settings.stream()
-                .filter(s -> effect != Effect.RESTART || !s.verdict().reloads())
+                .filter(s -> effect != Effect.RESTART || !s.verdict().isReloadable())
                 .filter(s -> effect != Effect.IMPOSSIBLE || renamesCluster(s.change()))
                 .sorted(Comparator.comparing(s -> s.change().name()))
                 .toList();

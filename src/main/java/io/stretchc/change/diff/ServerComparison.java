@@ -1,8 +1,8 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.ServerChange.Former;
-import io.stretchc.change.diff.ServerChange.Judged;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
@@ -12,9 +12,9 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ final class ServerComparison {
     private final ClusterModel before;
     private final ClusterModel after;
     /** The changed settings of the accounts. */
-    final List<Judged> accountChanges;
+    final List<ClassifiedChange> accountChanges;
     /** The environment variables that the accounts use, before or after the change. */
     private final SortedSet<String> accountVariables;
 
@@ -44,22 +44,23 @@ final class ServerComparison {
         this.after = after;
         ConfBlock old = SettingChanges.read(compiler.accounts(before).text(), "");
         ConfBlock now = SettingChanges.read(compiler.accounts(after).text(), "");
-        this.accountChanges =
-                new ArrayList<>(Judged.classifyAll(SettingChanges.between(old, now), reloads, before.version()));
-        accountChanges.addAll(newVariables(now, SettingChanges.variables(old)));
-        accountVariables = SettingChanges.variables(old);
-        accountVariables.addAll(SettingChanges.variables(now));
+        this.accountChanges = new ArrayList<>(
+                ClassifiedChange.classifyAll(SettingChanges.between(old, now), reloads, before.version()));
+        accountChanges.addAll(newVariables(now, SettingChanges.environmentVariables(old)));
+        accountVariables = SettingChanges.environmentVariables(old);
+        accountVariables.addAll(SettingChanges.environmentVariables(now));
     }
 
     /**
      * Returns a change for each environment variable that a configuration newly uses, which running servers may lack.
      * The variables of a configuration with an include are defined in the included file.
      */
-    static List<Judged> newVariables(ConfBlock now, Set<String> known) {
+    static List<ClassifiedChange> newVariables(ConfBlock now, Set<String> known) {
         var restart = new ReloadTable.Verdict(/* reloads= */ false, "a server reads its environment when it starts");
-        return SettingChanges.variables(now).stream()
+        return SettingChanges.environmentVariables(now).stream()
                 .filter(v -> !known.contains(v) && !now.containsKey("include"))
-                .map(v -> new Judged(new SettingChange("environment", "environment", How.ADDED, "", v), restart))
+                .map(v -> new ClassifiedChange(
+                        new SettingChange("environment", "environment", How.ADDED, "", v), restart))
                 .toList();
     }
 
@@ -105,22 +106,22 @@ final class ServerComparison {
     }
 
     private ServerChange compareServer(ServerName name, String oldText, String text) {
-        var settings = new ArrayList<Judged>();
+        var settings = new ArrayList<ClassifiedChange>();
         ServerVersion version = before.version();
         if (version != null && after.version() != null && !version.equals(after.version())) {
-            settings.add(Judged.versionChange(version, after.version()));
+            settings.add(ClassifiedChange.versionChange(version, after.version()));
         }
         if (!oldText.equals(text)) {
             ConfBlock old = SettingChanges.read(oldText, "");
             ConfBlock now = SettingChanges.read(text, "");
-            settings.addAll(Judged.classifyAll(
+            settings.addAll(ClassifiedChange.classifyAll(
                     SettingChanges.between(
                             ConfComparison.withRouteAddresses(old, before),
                             ConfComparison.withRouteAddresses(now, after)),
                     reloads,
                     before.version()));
             EncryptionChanges.between(old, now).ifPresent(settings::add);
-            SortedSet<String> knownVariables = SettingChanges.variables(old);
+            SortedSet<String> knownVariables = SettingChanges.environmentVariables(old);
             knownVariables.addAll(accountVariables);
             settings.addAll(newVariables(now, knownVariables));
         }
@@ -136,11 +137,11 @@ final class ServerComparison {
                 .filter(server -> !alreadyRenamed.contains(server.name())
                         && after.server(server.name()).isEmpty())
                 .toList();
-        HostPort address = added.client();
+        HostPort address = added.clientAddress();
         for (ServerModel server : removed) {
-            if (address.equals(server.client())) {
+            if (address.equals(server.clientAddress())) {
                 return new Former(
-                        server.name(), /* sameAddress= */ true, "both have the address " + Messages.of(address));
+                        server.name(), /* sameAddress= */ true, "both have the address " + Messages.quote(address));
             }
         }
         List<ServerModel> removedInSite = removed.stream()
@@ -153,7 +154,7 @@ final class ServerComparison {
         if (removedInSite.size() != 1 || joining != 1 || added.site() == null) {
             return null;
         }
-        String evidence = "one server of the site " + Messages.of(added.site()) + " goes, and one comes";
+        String evidence = "one server of the site " + Messages.quote(added.site()) + " goes, and one comes";
         return new Former(removedInSite.get(0).name(), /* sameAddress= */ false, evidence);
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
-import io.stretchc.change.diff.ServerChange.Judged;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.ConfigDigest;
@@ -61,7 +61,7 @@ final class SnapshotComparison {
     List<ServerChange> servers() {
         ClusterModel cluster = after.backbone();
         String accounts = comparison.compiler().accounts(cluster).text();
-        ConfReader reader = ConfReader.compiled(accounts, comparison.environment());
+        ConfReader reader = ConfReader.forCompiled(accounts, comparison.environment());
         Map<ServerName, String> podDigests = PodDigests.of(cluster, comparison.compiler(), comparison.environment());
         var changes = new ArrayList<ServerChange>();
         Map<ServerName, String> texts = comparison.compiler().texts(cluster);
@@ -74,9 +74,10 @@ final class SnapshotComparison {
             String text = Objects.requireNonNull(texts.get(server.name()));
             ConfBlock compiled = ConfComparison.parseCompiled(reader, cluster, server, text);
             String runningDigest = state.now().configDigest();
-            List<Judged> settings = runningDigest != null && runningDigest.equals(podDigests.get(server.name()))
-                    ? findVersionChange(state).stream().toList()
-                    : compareSettings(server, state, compiled, text, accounts);
+            List<ClassifiedChange> settings =
+                    runningDigest != null && runningDigest.equals(podDigests.get(server.name()))
+                            ? findVersionChange(state).stream().toList()
+                            : compareSettings(server, state, compiled, text, accounts);
             changes.add(ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of()));
         }
         variableWarnings.addAll(ConfComparison.variableWarnings(reader));
@@ -102,19 +103,19 @@ final class SnapshotComparison {
         ServerState state = snapshot.server(change.name()).orElse(null);
         if (server == null
                 || state == null
-                || Tag.same(server.tags(), state.tags())
+                || Tag.areEquivalent(server.tags(), state.tags())
                 || change.changesSetting("server_tags")) {
             return change;
         }
         String runningTags = String.join(", ", state.tags());
         SettingChange tags = SettingChange.changed("server_tags", runningTags, String.join(", ", server.tags()));
-        return change.withSetting(Judged.classify(tags, comparison.reloads(), state.version()));
+        return change.withSetting(ClassifiedChange.classify(tags, comparison.reloads(), state.version()));
     }
 
-    private Optional<Judged> findVersionChange(ServerState state) {
+    private Optional<ClassifiedChange> findVersionChange(ServerState state) {
         return declaredVersion == null || declaredVersion.equals(state.version())
                 ? Optional.empty()
-                : Optional.of(Judged.versionChange(state.version(), declaredVersion));
+                : Optional.of(ClassifiedChange.versionChange(state.version(), declaredVersion));
     }
 
     private List<ServerChange> withUndeclaredMembers(List<ServerChange> changes) {
@@ -129,23 +130,23 @@ final class SnapshotComparison {
         return all;
     }
 
-    private List<Judged> compareSettings(
+    private List<ClassifiedChange> compareSettings(
             ServerModel server, ServerState state, ConfBlock compiled, String text, String accounts) {
-        var settings = new ArrayList<Judged>();
+        var settings = new ArrayList<ClassifiedChange>();
         String runningDigest = state.now().configDigest();
         String digest = digest(text, accounts);
         if (runningDigest == null || !runningDigest.equals(digest)) {
             ServerConf reported = reportedConfiguration(state, compiled);
-            settings.addAll(Judged.classifyAll(
+            settings.addAll(ClassifiedChange.classifyAll(
                     ConfComparison.settingChanges(server, reported, compiled), comparison.reloads(), state.version()));
             List<String> routes = missingRoutes(reported, compiled);
             if (runningDigest == null || digest == null || !settings.isEmpty()) {
                 partiallyCompared.add(server.name());
             } else if (runningDigest.equals(digest(withoutRoutes(routes, text), accounts))) {
                 SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
-                settings.add(Judged.classify(change, comparison.reloads(), state.version()));
+                settings.add(ClassifiedChange.classify(change, comparison.reloads(), state.version()));
             } else {
-                settings.add(new Judged(
+                settings.add(new ClassifiedChange(
                         SettingChange.changed(DIGEST, runningDigest, digest),
                         new ReloadTable.Verdict(
                                 /* reloads= */ false, "the snapshot does not say which setting differs")));
@@ -162,7 +163,7 @@ final class SnapshotComparison {
 
     /** Returns the compiled routes that a server does not report yet; it may have learned them from other servers. */
     private static List<String> missingRoutes(ServerConf reported, ConfBlock compiled) {
-        var routes = new ArrayList<>(ServerConf.reported(compiled).routes());
+        var routes = new ArrayList<>(ServerConf.fromReport(compiled).routes());
         routes.removeAll(reported.routes());
         return routes;
     }
@@ -179,7 +180,7 @@ final class SnapshotComparison {
     private static ServerConf reportedConfiguration(ServerState state, ConfBlock compiled) {
         String settings = state.now().settings();
         if (settings != null) {
-            return ServerConf.reported(StreamRequest.settings(settings));
+            return ServerConf.fromReport(StreamRequest.settings(settings));
         }
         ConfBlock known = compiled.with("server_tags", state.tags());
         if (compiled.get("jetstream") instanceof ConfBlock block) {
@@ -189,7 +190,7 @@ final class SnapshotComparison {
             }
             known = known.with("jetstream", jetstream);
         }
-        return ServerConf.reported(known);
+        return ServerConf.fromReport(known);
     }
 
     /** Returns whether only the reported settings of a server were compared. Call it after {@link #servers}. */

@@ -3,8 +3,8 @@ package io.stretchc.change.diff;
 import io.stretchc.change.diff.StreamChange.Kind;
 import io.stretchc.change.diff.StreamChange.Move;
 import io.stretchc.change.diff.StreamChange.Replicas;
-import io.stretchc.change.survival.Group;
-import io.stretchc.change.survival.Groups;
+import io.stretchc.change.survival.RaftGroup;
+import io.stretchc.change.survival.RaftGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.SettingChange;
@@ -67,8 +67,8 @@ final class StreamComparison {
     List<StreamChange> streams() {
         Map<StreamId, StreamSpec> old = before == null ? Map.of() : streamsById(before);
         Map<StreamId, StreamSpec> newSpecs = streamsById(after);
-        Map<StreamId, Group> oldGroups = before == null ? Map.of() : groupsById(before);
-        Map<StreamId, Group> newGroups = groupsById(after);
+        Map<StreamId, RaftGroup> oldGroups = before == null ? Map.of() : groupsById(before);
+        Map<StreamId, RaftGroup> newGroups = groupsById(after);
         var states = new LinkedHashMap<StreamId, StreamState>();
         if (snapshot != null) {
             snapshot.streams().forEach(s -> states.put(StreamId.of(s), s));
@@ -77,7 +77,7 @@ final class StreamComparison {
         newSpecs.forEach((id, stream) -> {
             StreamSpec oldSpec = old.get(id);
             StreamState state = states.get(id);
-            Group to = Objects.requireNonNull(newGroups.get(id));
+            RaftGroup to = Objects.requireNonNull(newGroups.get(id));
             boolean isNew = before == null ? state == null : oldSpec == null;
             if (isNew) {
                 changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas())));
@@ -85,7 +85,7 @@ final class StreamComparison {
                 List<SettingChange> settings = liveDifferences(Objects.requireNonNull(state), stream);
                 changes.add(observedChange(state, stream.replicas(), null, to.servers(), settings));
             } else {
-                Group from = Objects.requireNonNull(oldGroups.get(id));
+                RaftGroup from = Objects.requireNonNull(oldGroups.get(id));
                 List<SettingChange> settings = settingChanges(oldSpec, stream, state);
                 changes.add(
                         state == null || state.members().isEmpty()
@@ -134,7 +134,7 @@ final class StreamComparison {
     }
 
     private static Set<ServerName> matchingServers(ResolvedTopology topology, List<String> tags) {
-        return new HashSet<>(ServerModel.names(topology.backbone().matching(tags)));
+        return new HashSet<>(ServerModel.names(topology.backbone().votersMatching(tags)));
     }
 
     private static StreamChange addedOrRemoved(StreamId id, Kind kind, Replicas replicas) {
@@ -144,16 +144,16 @@ final class StreamComparison {
 
     /** Returns the change of a stream whose peers are unknown, for its worst possible placement. */
     private StreamChange declaredChange(
-            StreamSpec oldSpec, StreamSpec stream, Group from, Group to, List<SettingChange> settings) {
+            StreamSpec oldSpec, StreamSpec stream, RaftGroup from, RaftGroup to, List<SettingChange> settings) {
         Set<ServerName> kept = to.servers();
         List<ServerName> leaving =
                 from.servers().stream().filter(s -> !kept.contains(s)).toList();
-        int staying = Math.min(from.left(new TreeSet<>(leaving)), oldSpec.replicas());
+        int staying = Math.min(from.survivorsAtWorst(new TreeSet<>(leaving)), oldSpec.replicas());
         int copies = Math.max(0, stream.replicas() - staying);
         var replicas = new Replicas(oldSpec.replicas(), stream.replicas());
         Move move = findSiteMove(
-                Objects.requireNonNull(before).backbone().sites(leaving),
-                after.backbone().sites(kept));
+                Objects.requireNonNull(before).backbone().sitesOf(leaving),
+                after.backbone().sitesOf(kept));
         return new StreamChange(
                 from.account(),
                 from.name(),
@@ -190,7 +190,7 @@ final class StreamComparison {
         long bytes = copies * state.bytes();
         var replicaCounts = new Replicas(state.members().size(), replicas);
         Move move =
-                findSiteMove(after.backbone().sites(leaving), after.backbone().sites(kept));
+                findSiteMove(after.backbone().sitesOf(leaving), after.backbone().sitesOf(kept));
         return new StreamChange(
                 state.account(),
                 state.name(),
@@ -211,7 +211,7 @@ final class StreamComparison {
     /** Returns the differences from an observed stream. Without a declared placement, it keeps its own. */
     private List<SettingChange> liveDifferences(StreamState state, StreamSpec stream) {
         var changes = new ArrayList<>(details(StreamEdit.changes(state.config().json(), stream, List.of())));
-        List<String> tags = after.source().tags(stream);
+        List<String> tags = after.source().placementTags(stream);
         if (!tags.isEmpty()) {
             changes.addAll(placementChanges(state.config().placementTags(), tags));
         }
@@ -226,8 +226,8 @@ final class StreamComparison {
                 ? StreamEdit.between(oldSpec, stream)
                 : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(oldSpec, stream));
         var changes = new ArrayList<>(details(edits));
-        changes.addAll(
-                placementChanges(old.source().tags(oldSpec), after.source().tags(stream)));
+        changes.addAll(placementChanges(
+                old.source().placementTags(oldSpec), after.source().placementTags(stream)));
         changes.sort(Comparator.comparing(SettingChange::name));
         String site = preferredSite(old, oldSpec);
         String newSite = preferredSite(after, stream);
@@ -242,7 +242,9 @@ final class StreamComparison {
     }
 
     private static List<SettingChange> placementChanges(List<String> before, List<String> after) {
-        return Tag.same(before, after) ? List.of() : SettingChanges.between(placement(before), placement(after));
+        return Tag.areEquivalent(before, after)
+                ? List.of()
+                : SettingChanges.between(placement(before), placement(after));
     }
 
     private static ConfBlock placement(List<String> tags) {
@@ -264,9 +266,9 @@ final class StreamComparison {
         return streams;
     }
 
-    private static Map<StreamId, Group> groupsById(ResolvedTopology topology) {
-        var groups = new LinkedHashMap<StreamId, Group>();
-        Groups.declared(topology).forEach(g -> groups.put(new StreamId(g.account(), g.name()), g));
+    private static Map<StreamId, RaftGroup> groupsById(ResolvedTopology topology) {
+        var groups = new LinkedHashMap<StreamId, RaftGroup>();
+        RaftGroups.declared(topology).forEach(g -> groups.put(new StreamId(g.account(), g.name()), g));
         return groups;
     }
 }

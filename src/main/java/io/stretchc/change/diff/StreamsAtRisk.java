@@ -80,7 +80,7 @@ public record StreamsAtRisk(String sentence, String remedy) {
     private static boolean isAffected(
             ClusterSnapshot snapshot, ResolvedTopology after, ServerName server, AffectedServers scope) {
         List<StreamState> hostedStreams =
-                snapshot.streams().stream().filter(s -> s.on(server)).toList();
+                snapshot.streams().stream().filter(s -> s.hasMember(server)).toList();
         return switch (scope) {
             case ALL -> true;
             case WITH_REPLICAS -> !hostedStreams.isEmpty();

@@ -50,7 +50,7 @@ public record TopologyComparison(
             var comparison = new ServerComparison(compiler, reloads, old, cluster);
             servers.addAll(comparison.servers());
             changedStandbys += comparison.countChangedStandbys();
-            List<ServerChange.Judged> settings = comparison.accountChanges;
+            List<ServerChange.ClassifiedChange> settings = comparison.accountChanges;
             if (!settings.isEmpty()) {
                 accounts.add(new TopologyDiff.Accounts(cluster.name(), settings));
             }

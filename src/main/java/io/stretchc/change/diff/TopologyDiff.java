@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * What a change of the topology means for servers, accounts, streams and fault tolerance.
  *
  * @param cluster the name of the cluster after the change
- * @param running the version that runs before the change; null if it is unknown
+ * @param runningVersion the version that runs before the change; null if it is unknown
  * @param servers all servers, including those of leaf clusters
- * @param reserves the number of configurations of standby servers that differ
+ * @param changedStandbys the number of configurations of standby servers that differ
  * @param accounts the changed settings of accounts, by cluster
  * @param streams the streams that change
  * @param before what the cluster survives before the change
@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record TopologyDiff(
         String cluster,
-        @Nullable ServerVersion running,
+        @Nullable ServerVersion runningVersion,
         List<ServerChange> servers,
-        int reserves,
+        int changedStandbys,
         List<Accounts> accounts,
         List<StreamChange> streams,
         SurvivalTable before,
         SurvivalTable after,
         List<Warning> warnings) {
     /** The changed settings of the accounts of one cluster. */
-    public record Accounts(String cluster, List<ServerChange.Judged> settings) {}
+    public record Accounts(String cluster, List<ServerChange.ClassifiedChange> settings) {}
 
     /** Adds a warning for each finding that the topology did not have before. */
     public TopologyDiff with(List<Diagnostic> findings, List<Diagnostic> previousFindings) {
@@ -47,7 +47,7 @@ public record TopologyDiff(
     }
 
     /** Leaves out unreachable servers, which cannot be compared, and warns of them. */
-    public TopologyDiff without(List<ServerName> unreachable) {
+    public TopologyDiff withoutUnreachable(List<ServerName> unreachable) {
         if (unreachable.isEmpty()) {
             return this;
         }
@@ -59,19 +59,20 @@ public record TopologyDiff(
 
     private TopologyDiff with(List<ServerChange> others, Stream<Warning> additionalWarnings) {
         List<Warning> all = Stream.concat(warnings.stream(), additionalWarnings).toList();
-        return new TopologyDiff(cluster, running, others, reserves, accounts, streams, before, after, all);
+        return new TopologyDiff(
+                cluster, runningVersion, others, changedStandbys, accounts, streams, before, after, all);
     }
 
     /** Returns the warnings about files and variables, which matter even if nothing differs. */
-    public List<String> faults() {
+    public List<String> configurationProblems() {
         return warnings.stream()
                 .filter(w -> w.kind() == Warning.Kind.VARIABLE || w.kind() == Warning.Kind.FILES)
                 .map(Warning::text)
                 .toList();
     }
 
-    public boolean different() {
-        return reserves > 0
+    public boolean hasDifferences() {
+        return changedStandbys > 0
                 || !accounts.isEmpty()
                 || !streams.isEmpty()
                 || warnings.stream().anyMatch(w -> w.kind().isDifference())

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -16,16 +16,16 @@ import java.util.SortedSet;
 public record Warning(
         @JsonProperty("kind") Kind kind,
         @JsonProperty("text") String text) {
-    /** Creates a warning from a template, which is filled in by {@link Messages#text}. */
+    /** Creates a warning from a template, which is filled in by {@link Messages#format}. */
     @FormatMethod
     static Warning of(Kind kind, @FormatString String text, Object... values) {
-        return new Warning(kind, Messages.text(text, values));
+        return new Warning(kind, Messages.format(text, values));
     }
 
     /** Warns of the files with secrets that only the new configurations include; empty if there are none. */
     public static Optional<Warning> ofNewSecretFiles(ClusterModel before, ClusterModel after) {
-        SortedSet<String> files = after.secrets();
-        files.removeAll(before.secrets());
+        SortedSet<String> files = after.secretFiles();
+        files.removeAll(before.secretFiles());
         return Optional.of(of(Kind.FILES, """
                 The new configurations include files that the former ones do not: %s. Put them beside `accounts.conf` on each host
                 first: without them, a server refuses to reload, and does not start.""", files)).filter(w -> !files.isEmpty());

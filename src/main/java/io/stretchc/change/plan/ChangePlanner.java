@@ -8,17 +8,17 @@ import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.cluster.status.ReplacementResolver;
-import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.DroppedSettings;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -155,7 +155,7 @@ public final class ChangePlanner {
         }
         // A purge does not stop a running peer.
         noteManualStops(undeclaredServers().stream()
-                .filter(server -> !snapshot.meta().mayCount(server))
+                .filter(server -> !snapshot.meta().mayHaveMember(server))
                 .toList());
         return resultOf(Planner.plan(input, new Scenario.Purge()));
     }
@@ -173,9 +173,9 @@ public final class ChangePlanner {
                 : ServerModel.names(previous.backbone().voters());
         return ServerModel.names(target.backbone().voters()).stream()
                 .filter(name -> snapshot.server(name)
-                        .filter(server -> !server.greetedOnly())
+                        .filter(server -> !server.isGreetingOnly())
                         .isEmpty())
-                .filter(name -> snapshot.meta().mayCount(name) || previousVoters.contains(name))
+                .filter(name -> snapshot.meta().mayHaveMember(name) || previousVoters.contains(name))
                 .toList();
     }
 
@@ -198,7 +198,7 @@ public final class ChangePlanner {
     private void noteManualChanges(ResolvedTopology previous) {
         List<ServerName> leafServers = comparison.changedLeafServers(previous, target);
         if (!leafServers.isEmpty()) {
-            notices.add("The plan does not change " + Messages.all(leafServers)
+            notices.add("The plan does not change " + Messages.quoteAll(leafServers)
                     + ", which are servers of leaf clusters. Give them their new configurations one at a time:"
                     + " `stretchc diff` says which of them restart.");
         }
@@ -215,7 +215,7 @@ public final class ChangePlanner {
         if (removed.isEmpty()) {
             return Optional.empty();
         }
-        String site = ShownWord.of(FailureScope.named(removed).text());
+        String site = DisplayedArgument.quote(FailureScope.encode(removed).text());
         String them = removed.size() == 1 ? "it" : "them";
         return Optional.of(Refusal.of(Refusal.Reason.UNFINISHED, """
                 %s [was|were] removed from the meta group, probably by a recovery. Old stores may have messages that no
@@ -228,7 +228,7 @@ public final class ChangePlanner {
     private Differences findDifferences(PreviousConfiguration previous, ChangeScope scope, ServerBaseline baseline) {
         if (previous instanceof PreviousConfiguration.ConfigurationFiles files) {
             TopologyDiff diff = comparison.of(files.files(), target);
-            notices.addAll(diff.faults());
+            notices.addAll(diff.configurationProblems());
             return new Differences(
                     baseline.changesFromFiles(files, diff.servers()), retaggedServers(), List.of(), List.of());
         }
@@ -242,8 +242,9 @@ public final class ChangePlanner {
         }
         List<ServerName> absent = absentServers(target);
         if (!absent.isEmpty()) {
-            notices.add(Messages.all(absent) + " will start with empty stores, as new servers. If a recovery gave them"
-                    + " up, do not apply this plan: `stretchc plan restore` brings them back.");
+            notices.add(
+                    Messages.quoteAll(absent) + " will start with empty stores, as new servers. If a recovery gave them"
+                            + " up, do not apply this plan: `stretchc plan restore` brings them back.");
         }
         noteManualStops(scope.filter(undeclaredServers()));
         return new Differences(comparison.servers(snapshot, target), List.of(), List.of(), List.of());
@@ -261,7 +262,7 @@ public final class ChangePlanner {
     private List<ServerName> absentServers(ResolvedTopology topology) {
         return ServerModel.names(topology.backbone().voters()).stream()
                 .filter(name ->
-                        snapshot.server(name).isEmpty() && !snapshot.meta().mayCount(name))
+                        snapshot.server(name).isEmpty() && !snapshot.meta().mayHaveMember(name))
                 .toList();
     }
 
@@ -277,7 +278,7 @@ public final class ChangePlanner {
     private List<ServerName> retaggedServers() {
         return target.backbone().servers().stream()
                 .filter(model -> snapshot.server(model.name())
-                        .filter(server -> !Tag.same(server.tags(), model.tags()))
+                        .filter(server -> !Tag.areEquivalent(server.tags(), model.tags()))
                         .isPresent())
                 .map(ServerModel::name)
                 .toList();
@@ -286,7 +287,7 @@ public final class ChangePlanner {
     /** Lifecycle commands cannot stop a server whose host no topology names. */
     private void noteManualStops(List<ServerName> leaving) {
         if (!leaving.isEmpty() && target.source().lifecycle().kind() == Lifecycle.Kind.COMMAND) {
-            notices.add("The topology does not say how to reach " + Messages.all(leaving)
+            notices.add("The topology does not say how to reach " + Messages.quoteAll(leaving)
                     + ". A person will have to stop " + (leaving.size() == 1 ? "it" : "them")
                     + ", unless you name the topology before: plan again with `--from OLD`.");
         }
@@ -298,10 +299,10 @@ public final class ChangePlanner {
             return List.of();
         }
         var membership = new MembershipView(previous, snapshot);
-        return membership.answering().stream()
+        return membership.responding().stream()
                 .filter(server ->
                         target.backbone().all().noneMatch(model -> model.name().equals(server.name())))
-                .flatMap(server -> membership.model(server).stream())
+                .flatMap(server -> membership.declarationOf(server).stream())
                 .filter(model -> model.site() != null)
                 .map(model -> new Scenario.Former(
                         model.name(),
@@ -336,8 +337,8 @@ public final class ChangePlanner {
     }
 
     private static String describeAddressConflict(ServerName server, ServerName former) {
-        return Messages.of(server) + " has the address of " + Messages.of(former)
-                + ", which runs until its streams have moved. Give " + Messages.of(server)
+        return Messages.quote(server) + " has the address of " + Messages.quote(former)
+                + ", which runs until its streams have moved. Give " + Messages.quote(server)
                 + " other ports or another host, and plan again.";
     }
 

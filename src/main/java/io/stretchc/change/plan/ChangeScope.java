@@ -28,7 +28,7 @@ public final class ChangeScope {
     }
 
     private void add(String target, ClusterSnapshot snapshot, ResolvedTopology topology) {
-        var named = new ArrayList<>(topology.backbone().named(target));
+        var named = new ArrayList<>(topology.backbone().resolveServerOrSite(target));
         snapshot.servers().stream()
                 .map(ServerState::name)
                 .filter(name -> name.text().equals(target))

@@ -2,8 +2,8 @@ package io.stretchc.change.plan;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -24,12 +24,12 @@ public final class DrainPlanner {
      */
     public static PlanResult plan(PlanInput input, ClusterModel cluster, List<String> names) {
         var servers = new LinkedHashSet<ServerName>();
-        for (String name : FailureScope.parts(FailureScope.named(names))) {
-            List<ServerName> named = cluster.named(name);
+        for (String name : FailureScope.decode(FailureScope.encode(names))) {
+            List<ServerName> named = cluster.resolveServerOrSite(name);
             if (named.isEmpty()) {
                 return new PlanResult.Refused(List.of(new Refusal(
                         Refusal.Reason.UNKNOWN_SERVER,
-                        "The topology has no server or site " + Messages.of(name) + ".",
+                        "The topology has no server or site " + Messages.quote(name) + ".",
                         "Name servers or sites, joined by commas.")));
             }
             servers.addAll(named);

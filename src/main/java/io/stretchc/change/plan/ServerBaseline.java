@@ -10,8 +10,8 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -134,7 +134,7 @@ final class ServerBaseline {
     /** Returns when a server last loaded its configuration; empty if it did not report a valid time. */
     private static Optional<Instant> loadTime(ServerState server) {
         try {
-            return Optional.ofNullable(server.now().configured())
+            return Optional.ofNullable(server.now().configLoadTime())
                     .map(time -> OffsetDateTime.parse(time).toInstant());
         } catch (DateTimeParseException e) {
             return Optional.empty();
@@ -193,11 +193,11 @@ final class ServerBaseline {
     }
 
     private void noteMismatches(String from) {
-        onEarlierRevision.forEach((revision, servers) -> notices.add(Messages.text("""
+        onEarlierRevision.forEach((revision, servers) -> notices.add(Messages.format("""
                 %s last loaded [its|their] configuration before `%s` was committed. The plan starts from `%s`
                 there.""", servers, from, revision)));
         if (!contradicting.isEmpty()) {
-            notices.add(Messages.text("""
+            notices.add(Messages.format("""
                     %s [does|do] not run `%s`. The plan starts from the configuration that is running
                     there.""", contradicting, from));
         }
@@ -222,7 +222,7 @@ final class ServerBaseline {
                 ? "Their digest could not be compared: that needs every variable and included file of the configuration."
                 : "nats-server reports a digest of its configuration only from 2.11 on.";
         List<ServerName> names = servers.stream().map(ServerState::name).toList();
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                 Not checked on %s: users, permissions, secrets and other settings that a server does not report.
                 %s""", names, cause));
     }

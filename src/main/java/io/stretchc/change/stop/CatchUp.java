@@ -15,18 +15,18 @@ import java.util.List;
 /**
  * How far servers have caught up after a restart.
  *
- * @param silent the servers that are unreachable
- * @param outside the voting servers that do not keep up with the meta leader
+ * @param unreachable the servers that are unreachable
+ * @param notCurrentInMetaGroup the voting servers that do not keep up with the meta leader
  * @param replicas the number of stream and durable consumer replicas on these servers
  * @param current how many of these replicas are reachable and keep up with their leaders
- * @param missing the total lag of the other stream replicas, in Raft entries
+ * @param missingEntries the total lag of the other stream replicas, in Raft entries
  */
 public record CatchUp(
-        @JsonProperty("silent") List<ServerName> silent,
-        @JsonProperty("not_current_in_the_meta_group") List<ServerName> outside,
+        @JsonProperty("silent") List<ServerName> unreachable,
+        @JsonProperty("not_current_in_the_meta_group") List<ServerName> notCurrentInMetaGroup,
         @JsonProperty("replicas") int replicas,
         @JsonProperty("current") int current,
-        @JsonProperty("missing_entries") long missing) {
+        @JsonProperty("missing_entries") long missingEntries) {
     /** Measures the servers in one snapshot. */
     public static CatchUp of(ResolvedTopology topology, ClusterSnapshot snapshot, Collection<ServerName> servers) {
         var membership = new MembershipView(topology.backbone(), snapshot);
@@ -36,20 +36,20 @@ public record CatchUp(
                 .toList();
         List<ServerName> notCurrent = servers.stream()
                 .filter(server -> !unreachable.contains(server) && isVoter(topology, server))
-                .filter(server -> voters.stream().noneMatch(peer -> peer.is(server) && membership.works(peer)))
+                .filter(server -> voters.stream().noneMatch(peer -> peer.is(server) && membership.isCurrent(peer)))
                 .toList();
         var replicas = new ArrayList<Boolean>();
         long missingEntries = 0;
         for (StreamState stream : snapshot.streams()) {
             for (Member peer : peersOn(stream.members(), servers)) {
-                boolean isCurrent = stream.now().leader() != null && membership.works(peer);
+                boolean isCurrent = stream.now().leader() != null && membership.isCurrent(peer);
                 replicas.add(isCurrent);
                 missingEntries += isCurrent ? 0 : peer.now().lag();
             }
             for (ConsumerState consumer : stream.consumers()) {
                 for (Member peer : peersOn(consumer.members(), servers)) {
                     if (consumer.durable()) {
-                        replicas.add(consumer.now() != null && membership.works(peer));
+                        replicas.add(consumer.now() != null && membership.isCurrent(peer));
                     }
                 }
             }
@@ -63,11 +63,11 @@ public record CatchUp(
     }
 
     private static List<Member> peersOn(List<Member> members, Collection<ServerName> servers) {
-        return members.stream().filter(peer -> peer.on(servers)).toList();
+        return members.stream().filter(peer -> peer.isAnyOf(servers)).toList();
     }
 
     /** Returns whether all servers are reachable and all their replicas are current. */
-    public boolean complete() {
-        return silent.isEmpty() && outside.isEmpty() && current == replicas;
+    public boolean isComplete() {
+        return unreachable.isEmpty() && notCurrentInMetaGroup.isEmpty() && current == replicas;
     }
 }

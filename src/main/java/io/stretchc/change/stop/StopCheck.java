@@ -10,14 +10,14 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.MembershipView;
-import io.stretchc.cluster.status.ShownWord;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -91,21 +91,21 @@ public final class StopCheck {
     }
 
     private void checkStream(StreamState stream) {
-        String path = Messages.plain(stream.account()) + "/" + Messages.plain(stream.name());
+        String path = Messages.sanitize(stream.account()) + "/" + Messages.sanitize(stream.name());
         String subject = "stream " + path;
-        String name = "The stream " + Messages.of(stream.name()) + " of " + Messages.of(stream.account());
+        String name = "The stream " + Messages.quote(stream.name()) + " of " + Messages.quote(stream.account());
         int replicas = stream.config().replicas();
         int peers = stream.members().size();
         if (peers > 0 && replicas > 0 && peers != replicas) {
             add(Kind.MOVE_IN_FLIGHT, subject, """
                     %s has %s members for %s [replica|replicas]: it moves, or lacks a replica.""", name, peers, replicas);
         }
-        Optional<StreamState.Copy> onlyReplica =
-                stream.onlyInMemory().filter(replica -> stopping.contains(replica.server()));
+        Optional<StreamState.Replica> onlyReplica =
+                stream.findSoleMemoryReplica().filter(replica -> stopping.contains(replica.server()));
         QuorumImpact impact = safety.impactOn(stream);
         if (onlyReplica.isPresent()) {
             ServerName server = onlyReplica.get().server();
-            String remedy = "nats stream edit --replicas=3 " + ShownWord.of(stream.name());
+            String remedy = "nats stream edit --replicas=3 " + DisplayedArgument.quote(stream.name());
             long messages = onlyReplica.get().messages();
             add(Kind.ONLY_IN_MEMORY, subject, """
                     %s keeps its messages in memory, and only `%s` has them. If `%s` stops, %s [message is|messages are]
@@ -119,9 +119,9 @@ public final class StopCheck {
     private void checkConsumer(StreamState stream, String streamPath, ConsumerState consumer) {
         QuorumImpact impact = safety.impactOn(consumer);
         if (consumer.durable() && impact.losesPeer()) {
-            String subject = "consumer " + streamPath + "/" + Messages.plain(consumer.name());
-            String name =
-                    "The consumer " + Messages.of(consumer.name()) + " of the stream " + Messages.of(stream.name());
+            String subject = "consumer " + streamPath + "/" + Messages.sanitize(consumer.name());
+            String name = "The consumer " + Messages.quote(consumer.name()) + " of the stream "
+                    + Messages.quote(stream.name());
             reportImpact(subject, name, consumer.members(), impact);
         }
     }
@@ -150,7 +150,7 @@ public final class StopCheck {
                 for (Member peer : impact.laggingPeers()) {
                     add(
                             Kind.NOT_CURRENT,
-                            subject + " on " + Messages.plain(peer.label()),
+                            subject + " on " + Messages.sanitize(peer.label()),
                             "%s is catching up on `%s`: %s entries are missing.",
                             name,
                             peer.label(),
@@ -174,7 +174,7 @@ public final class StopCheck {
                         .anyMatch(server -> !stopping.contains(server)
                                 && membership.server(server).isPresent());
                 if (losesTarget && !keepsTarget) {
-                    add(Kind.NO_ADDRESS, "leaf cluster " + Messages.plain(leaf.name()), """
+                    add(Kind.NO_ADDRESS, "leaf cluster " + Messages.sanitize(leaf.name()), """
                             The leaf cluster `%s` would have no server of this cluster left to connect to.
                             """, leaf.name());
                 }
@@ -188,8 +188,8 @@ public final class StopCheck {
     }
 
     private void checkVersions() {
-        Census census = Census.of(snapshot, Census.Roll.of(topology));
-        if (census.mixedVersions() && !tolerances.contains(StopTolerance.MIXED_VERSIONS)) {
+        Census census = Census.of(snapshot, Census.ExpectedServers.of(topology));
+        if (census.hasMixedVersions() && !tolerances.contains(StopTolerance.MIXED_VERSIONS)) {
             String versions = census.versions().stream().map(Object::toString).collect(Collectors.joining(", "));
             add(Kind.MIXED_VERSIONS, "cluster", """
                     The servers run different versions: %s. Finish the upgrade with one server at a time, and pass
@@ -199,6 +199,6 @@ public final class StopCheck {
 
     @FormatMethod
     private void add(Kind kind, String subject, @FormatString String text, Object... values) {
-        obstacles.add(new Obstacle(kind, subject, Messages.text(text, values)));
+        obstacles.add(new Obstacle(kind, subject, Messages.format(text, values)));
     }
 }

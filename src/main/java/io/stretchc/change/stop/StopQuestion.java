@@ -23,7 +23,7 @@ public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snap
      * @param sufficientCount the number of servers that the operator wants to stop at least
      */
     public StopAnswer answer(List<ServerName> servers, int sufficientCount) {
-        List<Obstacle> obstacles = obstacles(servers);
+        List<Obstacle> obstacles = findObstacles(servers);
         List<ServerName> stoppable = obstacles.isEmpty() ? servers : findStoppableSubset(servers, sufficientCount);
         String cluster = topology.backbone().name();
         if (stoppable.size() < Math.min(sufficientCount, servers.size())) {
@@ -32,7 +32,7 @@ public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snap
         ClusterSnapshot latest = snapshots.get(snapshots.size() - 1);
         long streamsWithoutTolerance = latest.streams().stream()
                 .map(StreamState::members)
-                .filter(peers -> peers.size() > 1 && peers.stream().anyMatch(peer -> peer.on(stoppable)))
+                .filter(peers -> peers.size() > 1 && peers.stream().anyMatch(peer -> peer.isAnyOf(stoppable)))
                 .filter(peers -> faultTolerance(peers, peers.size(), stoppable) == 0)
                 .count();
         int metaTolerance =
@@ -42,7 +42,7 @@ public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snap
     }
 
     /** Returns the obstacles to stopping all the servers at once. */
-    public List<Obstacle> obstacles(List<ServerName> servers) {
+    public List<Obstacle> findObstacles(List<ServerName> servers) {
         return StopCheck.merge(snapshots.stream()
                 .map(snapshot -> StopCheck.findObstacles(topology, snapshot, servers, tolerances))
                 .toList());
@@ -51,7 +51,7 @@ public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snap
     /** Returns how many more peers a group can lose once the servers are stopped. */
     private static int faultTolerance(List<Member> peers, int size, List<ServerName> stopped) {
         long remaining = peers.stream()
-                .filter(peer -> peer.keepsUp() && !peer.on(stopped))
+                .filter(peer -> peer.keepsUp() && !peer.isAnyOf(stopped))
                 .count();
         return Math.max(0, (int) remaining - Quorum.of(size));
     }
@@ -61,7 +61,7 @@ public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snap
         var subset = new ArrayList<ServerName>();
         for (ServerName server : servers) {
             subset.add(server);
-            if (subset.size() > maxCount || !obstacles(subset).isEmpty()) {
+            if (subset.size() > maxCount || !findObstacles(subset).isEmpty()) {
                 subset.remove(server);
             }
         }

@@ -19,22 +19,23 @@ import java.util.stream.Stream;
  * Sites and servers that are lost together.
  *
  * @param sites the sites that are lost entirely
- * @param single the servers that are lost in addition
+ * @param singleServers the servers that are lost in addition
  * @param servers all lost servers, including those of the sites
  */
 public record LossCase(
         @JsonProperty("sites") List<SiteName> sites,
-        @JsonProperty("single") Set<ServerName> single,
+        @JsonProperty("single") Set<ServerName> singleServers,
         @JsonProperty("servers") Set<ServerName> servers) {
     public LossCase {
-        single = Collections.unmodifiableSortedSet(new TreeSet<>(single));
+        singleServers = Collections.unmodifiableSortedSet(new TreeSet<>(singleServers));
         servers = Collections.unmodifiableSortedSet(new TreeSet<>(servers));
     }
 
     /** Returns the name of this loss as the argument of {@code plan --lost}. */
     public SiteName name() {
-        return FailureScope.named(Stream.concat(
-                        sites.stream().map(SiteName::text), single.stream().map(ServerName::text))
+        return FailureScope.encode(Stream.concat(
+                        sites.stream().map(SiteName::text),
+                        singleServers.stream().map(ServerName::text))
                 .toList());
     }
 

@@ -10,7 +10,7 @@ import java.util.Comparator;
  * @param streamsStopped the streams without a quorum, including read-only ones
  * @param consumersHarmed the consumers without a quorum or without a replica
  */
-record LossSeverity(int streamsLost, GroupFate meta, int streamsStopped, int consumersHarmed)
+record LossSeverity(int streamsLost, GroupOutcome meta, int streamsStopped, int consumersHarmed)
         implements Comparable<LossSeverity> {
     private static final Comparator<LossSeverity> ORDER = Comparator.comparingInt(LossSeverity::streamsLost)
             .thenComparing(LossSeverity::meta)

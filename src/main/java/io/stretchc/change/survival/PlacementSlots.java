@@ -27,11 +27,11 @@ final class PlacementSlots {
 
     private List<Set<ServerName>> find(List<String> tags) {
         String prefix = cluster.uniqueTag().prefix();
-        boolean unique = tags.stream().noneMatch(t -> Tag.disablesUnique(t, prefix));
+        boolean unique = tags.stream().noneMatch(t -> Tag.disablesUniqueness(t, prefix));
         Map<String, Set<ServerName>> places = new LinkedHashMap<>();
         for (ServerModel server : cluster.voters()) {
             if (Tag.matches(server.tags(), tags)) {
-                Tag.unique(server.tags(), unique ? prefix : "", server.name())
+                Tag.findUniqueValue(server.tags(), unique ? prefix : "", server.name())
                         .ifPresent(place -> places.computeIfAbsent(place, p -> new TreeSet<>())
                                 .add(server.name()));
             }

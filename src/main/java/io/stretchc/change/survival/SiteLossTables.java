@@ -1,7 +1,7 @@
 package io.stretchc.change.survival;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.Declared;
+import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
@@ -28,18 +28,18 @@ public final class SiteLossTables {
 
     /** Returns what the cluster survives as its topology declares it. */
     public static SurvivalTable ofDeclared(ResolvedTopology topology) {
-        return declaredTable(topology, new ForeseenRecovery(topology, SOURCE, null)::of);
+        return declaredTable(topology, new RecoveryForecast(topology, SOURCE, null)::summarizeRecoveryFrom);
     }
 
     /** Returns what the declared cluster survives, with the full plan for each site. */
     public static WithPlans withPlans(ResolvedTopology topology) {
-        var forecast = new ForeseenRecovery(topology, SOURCE, null);
+        var forecast = new RecoveryForecast(topology, SOURCE, null);
         var recoveries = new LinkedHashMap<SiteName, PlanResult>();
         for (LossCase loss : LossCase.ofSites(topology)) {
             forecast.plan(loss).ifPresent(result -> recoveries.put(loss.name(), result));
         }
         return new WithPlans(
-                declaredTable(topology, loss -> ForeseenRecovery.summarize(recoveries.get(loss.name()))), recoveries);
+                declaredTable(topology, loss -> RecoveryForecast.summarize(recoveries.get(loss.name()))), recoveries);
     }
 
     /**
@@ -47,27 +47,27 @@ public final class SiteLossTables {
      * others.
      */
     public static SurvivalTable ofObserved(ResolvedTopology topology, ClusterSnapshot snapshot) {
-        var declaredStreams = new Declared(topology);
+        var declaredStreams = new DeclaredStreamIndex(topology);
         ClusterSnapshot declared = snapshot.with(
                 snapshot.servers(),
                 snapshot.meta(),
                 snapshot.streams().stream()
-                        .filter(stream -> declaredStreams.of(stream).isPresent())
+                        .filter(stream -> declaredStreams.find(stream).isPresent())
                         .toList());
         return SurvivalTable.of(
                 topology,
-                Groups.observed(declared, topology),
+                RaftGroups.observed(declared, topology),
                 /* observed= */ true,
                 LossCase.ofSites(topology),
                 MAX_SIMULTANEOUS_FAILURES,
-                new ForeseenRecovery(topology, SOURCE, declared)::of);
+                new RecoveryForecast(topology, SOURCE, declared)::summarizeRecoveryFrom);
     }
 
     private static SurvivalTable declaredTable(
             ResolvedTopology topology, Function<LossCase, SurvivalTable.Recovery> recovery) {
         return SurvivalTable.of(
                 topology,
-                Groups.declared(topology),
+                RaftGroups.declared(topology),
                 /* observed= */ false,
                 LossCase.ofSites(topology),
                 MAX_SIMULTANEOUS_FAILURES,

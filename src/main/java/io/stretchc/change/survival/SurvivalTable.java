@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The losses that a cluster survives, and the recovery from those that it does not.
  *
- * @param shares the connected clusters that share its meta group, whose peers this table does not count
+ * @param metaGroupSharedWith the connected clusters that share its meta group, whose peers this table does not count
  * @param observed whether the streams and consumers are those of a snapshot, on their actual peers
  * @param version the version that the recoveries are planned for; null if the topology names none
  * @param losses the requested losses, or else the loss of each site and of each server
  * @param failures the loss of any one server, any two servers, and so on
- * @param breaking the smallest losses that stop each group
+ * @param breakingPoints the smallest losses that stop each group
  */
 public record SurvivalTable(
         @JsonProperty("cluster") String cluster,
-        @JsonProperty("meta_group_shared_with") List<String> shares,
+        @JsonProperty("meta_group_shared_with") List<String> metaGroupSharedWith,
         @JsonProperty("observed") boolean observed,
         @JsonProperty("version") @Nullable ServerVersion version,
         @JsonProperty("servers") int servers,
@@ -33,15 +33,15 @@ public record SurvivalTable(
         @JsonProperty("streams") int streams,
         @JsonProperty("consumers") int consumers,
         @JsonProperty("losses") List<Row> losses,
-        @JsonProperty("any") List<Failures> failures,
-        @JsonProperty("groups") List<Survival.Breaking> breaking) {
+        @JsonProperty("any") List<ServerFailures> failures,
+        @JsonProperty("groups") List<SurvivalAnalysis.BreakingPoint> breakingPoints) {
     /**
      * One loss in the table.
      *
      * @param recovery the recovery that the planner finds; null if every group survives
      */
     public record Row(
-            @JsonProperty("effect") Survival.Effect effect,
+            @JsonProperty("effect") SurvivalAnalysis.Effect effect,
             @JsonProperty("recovery") @Nullable Recovery recovery) {}
 
     /**
@@ -63,19 +63,19 @@ public record SurvivalTable(
      */
     public static SurvivalTable of(
             ResolvedTopology topology,
-            List<Group> groups,
+            List<RaftGroup> groups,
             boolean observed,
             List<LossCase> losses,
             int maxFailures,
             Function<LossCase, Recovery> recovery) {
-        var survival = new Survival(groups);
+        var survival = new SurvivalAnalysis(groups);
         List<LossCase> sites = LossCase.ofSites(topology);
         List<LossCase> shown = losses.isEmpty()
                 ? Stream.concat(sites.stream(), LossCase.ofServers(topology).stream())
                         .toList()
                 : losses;
         List<ServerName> servers = ServerModel.names(topology.backbone().servers());
-        var failures = new ArrayList<Failures>();
+        var failures = new ArrayList<ServerFailures>();
         for (int count = 1; count <= Math.min(maxFailures, servers.size()); count++) {
             failures.add(survival.failures(servers, count));
         }
@@ -86,8 +86,8 @@ public record SurvivalTable(
                 topology.backbone().version(),
                 servers.size(),
                 sites.size(),
-                count(groups, Group.Kind.STREAM),
-                count(groups, Group.Kind.CONSUMER),
+                count(groups, RaftGroup.Kind.STREAM),
+                count(groups, RaftGroup.Kind.CONSUMER),
                 shown.stream()
                         .map(survival::effectOf)
                         .map(e -> new Row(e, e.harmed().isEmpty() ? null : recovery.apply(e.loss())))
@@ -99,12 +99,12 @@ public record SurvivalTable(
     private static List<String> connectedClusters(ClusterModel cluster) {
         return cluster.gateway() == null
                 ? List.of()
-                : cluster.gateway().others(cluster.name()).stream()
+                : cluster.gateway().remotesExcept(cluster.name()).stream()
                         .map(GatewaySpec.Remote::name)
                         .toList();
     }
 
-    private static int count(List<Group> groups, Group.Kind kind) {
+    private static int count(List<RaftGroup> groups, RaftGroup.Kind kind) {
         return (int) groups.stream().filter(g -> g.kind() == kind).count();
     }
 }

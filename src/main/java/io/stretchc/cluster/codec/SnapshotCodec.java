@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.Contradiction;
+import io.stretchc.cluster.snapshot.SnapshotConsistency;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
@@ -57,14 +57,14 @@ public final class SnapshotCodec {
      */
     public String fingerprint(ClusterSnapshot snapshot) {
         try {
-            MessageDigest digest = Sha256.begin();
+            MessageDigest digest = Sha256.newDigest();
             List<StreamState> streams = snapshot.streams().stream()
                     .map(SnapshotCodec::withoutEphemeralConsumers)
                     .toList();
             ClusterSnapshot stable = snapshot.with(snapshot.servers(), snapshot.meta(), streams);
             var digestStream = new DigestOutputStream(OutputStream.nullOutputStream(), digest);
             MAPPER.stableWriter().writeValue(digestStream, SnapshotDocument.of(stable, null));
-            return Sha256.named(digest);
+            return Sha256.prefixedHex(digest);
         } catch (IOException e) {
             throw new UncheckedIOException("nothing is written anywhere", e);
         }
@@ -111,7 +111,7 @@ public final class SnapshotCodec {
             if (!checksummed.checksum().equals(document.checksum())) {
                 return bad("its content was changed after it was written (checksum mismatch)");
             }
-            Optional<String> contradiction = Contradiction.in(snapshot);
+            Optional<String> contradiction = SnapshotConsistency.findContradiction(snapshot);
             return contradiction.isPresent()
                     ? bad("the snapshot contradicts itself: " + contradiction.get())
                     : new Reading.Good(snapshot, String.valueOf(document.fingerprint()));
@@ -122,7 +122,7 @@ public final class SnapshotCodec {
         } catch (FormatException e) {
             return bad(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return bad(bounded.exceeded() ? "it is larger than " + limit + " bytes" : "it cannot be read");
+            return bad(bounded.isExceeded() ? "it is larger than " + limit + " bytes" : "it cannot be read");
         } catch (ArithmeticException | IllegalArgumentException e) {
             return bad("it contains a value that is not possible in a snapshot");
         }

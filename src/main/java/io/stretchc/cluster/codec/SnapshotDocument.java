@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public record SnapshotDocument(
         @JsonProperty("servers") List<ServerState> servers,
         @JsonProperty("meta") MetaGroup meta,
         @JsonProperty("streams") List<StreamState> streams,
-        @JsonProperty("gaps") @Key(passing = true) List<Gap> gaps,
+        @JsonProperty("gaps") @Stored(isVolatile = true) List<Gap> gaps,
         @JsonProperty("checksum") @Nullable String checksum) {
 
     /** Prepares a snapshot for writing, with its secrets redacted. */

@@ -1,9 +1,9 @@
 package io.stretchc.cluster.observe;
 
-import io.stretchc.cluster.observe.JetStreamList.Unlisted;
+import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.snapshot.Gap;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -117,7 +117,7 @@ final class AccountLister {
     }
 
     private interface StreamRequester<T> {
-        T request(ClusterQuery account, String stream) throws QueryFault, Unlisted;
+        T request(ClusterQuery account, String stream) throws QueryFault, ListingException;
     }
 
     /** Sends one request per stream, in parallel. Streams whose request fails or times out are left out. */
@@ -170,12 +170,13 @@ final class AccountLister {
         SortedMap<String, SortedSet<String>> consumers = requestForEach(
                 account,
                 streams,
-                (query, stream) -> JetStreamList.names(query, "CONSUMER.NAMES." + stream, "consumers", requestTimeout));
+                (query, stream) ->
+                        JetStreamList.readNames(query, "CONSUMER.NAMES." + stream, "consumers", requestTimeout));
         int failed = streams.size() - consumers.size();
         if (failed > 0) {
             gaps.add(Gap.ofAccount(
                     account,
-                    "the consumers of " + Messages.count(failed, "stream")
+                    "the consumers of " + Messages.formatCount(failed, "stream")
                             + " with a silent replica could not be listed, so those without a copy on an answering"
                             + " server cannot be seen"));
         }
@@ -186,8 +187,8 @@ final class AccountLister {
         var streams = new TreeMap<String, SortedSet<String>>();
         accounts.forEach((account, query) -> {
             try {
-                streams.put(account, JetStreamList.names(query, "STREAM.NAMES", "streams", requestTimeout));
-            } catch (QueryFault | Unlisted e) {
+                streams.put(account, JetStreamList.readNames(query, "STREAM.NAMES", "streams", requestTimeout));
+            } catch (QueryFault | ListingException e) {
                 gaps.add(Gap.ofAccount(account, "its list of streams could not be read: " + e.getMessage()));
             }
         });

@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.BoundedInput;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -72,7 +72,7 @@ public final class ArchiveReader {
      * Reads an archive. If it contains several clusters, the expected one is taken, or else that of the server to which
      * the archiver was connected.
      */
-    public static ClusterSnapshot read(Path file, Expected expected) throws StretchcException {
+    public static ClusterSnapshot read(Path file, ExpectedCluster expected) throws StretchcException {
         String detail = "";
         try {
             InputFile.check(file);
@@ -80,18 +80,19 @@ public final class ArchiveReader {
                 return new ArchiveReader(zip, Files.size(file)).readSnapshot(expected);
             }
         } catch (ZipException e) {
-            throw new StretchcException(StretchcException.Kind.INVALID, Messages.text("""
+            throw new StretchcException(StretchcException.Kind.INVALID, Messages.format("""
                     The archive `%s` is not a zip file, or is damaged; create it again with `nats audit gather`.""", file));
-        } catch (InputFile.Unreadable | InvalidArchiveException e) {
+        } catch (InputFile.UnreadableException | InvalidArchiveException e) {
             detail = ": " + e.getMessage();
         } catch (IOException | IllegalArgumentException e) {
             // The JDK's message would not help an operator.
         }
         throw new StretchcException(
-                StretchcException.Kind.INVALID, "The archive " + Messages.of(file) + " cannot be read" + detail + ".");
+                StretchcException.Kind.INVALID,
+                "The archive " + Messages.quote(file) + " cannot be read" + detail + ".");
     }
 
-    private ClusterSnapshot readSnapshot(Expected expected) throws IOException {
+    private ClusterSnapshot readSnapshot(ExpectedCluster expected) throws IOException {
         long declaredBytes = zip.stream().mapToLong(ZipEntry::getSize).sum();
         if (declaredBytes > remainingBytes.get()) {
             throw zipBombException();
@@ -224,21 +225,21 @@ public final class ArchiveReader {
         try (InputStream in = new BoundedInput(
                 open(path),
                 maxBytes,
-                () -> new InvalidArchiveException(Messages.of(path) + " in it is larger than such an answer"))) {
+                () -> new InvalidArchiveException(Messages.quote(path) + " in it is larger than such an answer"))) {
             JsonNode tree = JSON.readTree(in);
             if (tree == null || !tree.isObject()) {
-                throw new InvalidArchiveException(Messages.of(path) + " in it is not a JSON object");
+                throw new InvalidArchiveException(Messages.quote(path) + " in it is not a JSON object");
             }
             return tree;
         } catch (JsonProcessingException e) {
-            throw new InvalidArchiveException(Messages.of(path) + " in it is not JSON, or is cut off");
+            throw new InvalidArchiveException(Messages.quote(path) + " in it is not JSON, or is cut off");
         }
     }
 
     private InputStream open(String path) throws IOException {
         ZipEntry entry = zip.getEntry(path);
         if (entry == null) {
-            throw new InvalidArchiveException(Messages.of(path) + " is missing in it");
+            throw new InvalidArchiveException(Messages.quote(path) + " is missing in it");
         }
         return new BoundedInput(zip.getInputStream(entry), remainingBytes, ArchiveReader::zipBombException);
     }

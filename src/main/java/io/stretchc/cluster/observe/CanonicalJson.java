@@ -13,7 +13,7 @@ final class CanonicalJson {
     private CanonicalJson() {}
 
     static String of(JsonNode node) {
-        return JsonText.line(sorted(node));
+        return JsonText.toLine(sorted(node));
     }
 
     private static JsonNode sorted(JsonNode node) {

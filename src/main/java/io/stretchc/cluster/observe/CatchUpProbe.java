@@ -47,12 +47,12 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
      * @param messages the messages of a stream, or the pending acks of a consumer; only used to notice activity
      */
     private record Position(long last, long ackFloor, long messages) {
-        static Position of(StreamState.Copy replica) {
+        static Position of(StreamState.Replica replica) {
             return new Position(replica.lastSequence(), 0, replica.messages());
         }
 
         static Position of(ConsumerState.Now consumer) {
-            return new Position(consumer.deliveredConsumer(), consumer.ackFloor(), consumer.ackPending());
+            return new Position(consumer.deliveredConsumerSequence(), consumer.ackFloor(), consumer.ackPending());
         }
 
         static Position ofRaftIndex(long index) {
@@ -127,7 +127,7 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
         }
         return snapshot.replacing((group, member) -> {
             Boolean result = keepsUp.get(new MemberId(group, member.peer()));
-            return result == null ? member : member.keepingUp(result);
+            return result == null ? member : member.withKeepsUp(result);
         });
     }
 
@@ -145,7 +145,7 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
         for (StreamState stream : snapshot.streams()) {
             var positions = new HashMap<String, Position>();
             stream.now()
-                    .copies()
+                    .replicas()
                     .forEach(replica -> positions.put(replica.server().peerId(), Position.of(replica)));
             ServerName leader = stream.now().leader();
             Position target = leader == null ? null : positions.get(leader.peerId());
@@ -226,7 +226,7 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
     }
 
     private void queryStreams(ServerState server, ObjectNode request, Round round) throws QueryFault {
-        if (request(server, "JSZ", JsonText.line(request)) instanceof Reply.Answer answer) {
+        if (request(server, "JSZ", JsonText.toLine(request)) instanceof Reply.Answer answer) {
             try {
                 JszParser.parse(
                         new StringReader(answer.text()), server.name(), report -> addStream(server, report, round));

@@ -110,7 +110,7 @@ public interface ClusterQuery extends AutoCloseable {
     sealed interface Reply {
         /** Returns the response as JSON; a missing node if there is none or it is malformed. */
         default JsonNode tree() {
-            return this instanceof Answer answer ? JsonText.tree(answer.text()) : MissingNode.getInstance();
+            return this instanceof Answer answer ? JsonText.parseOrMissing(answer.text()) : MissingNode.getInstance();
         }
 
         /** Returns the JetStream error in the response. Empty on success, and also if there was no response. */

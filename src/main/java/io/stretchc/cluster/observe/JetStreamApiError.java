@@ -33,7 +33,7 @@ public record JetStreamApiError(int status, int errorCode, String description) {
     /** Returns the error of a response, {@link #NOT_JSON} if it is malformed, or empty if it reports success. */
     public static Optional<JetStreamApiError> parse(String response) {
         try {
-            return from(JsonText.read(response));
+            return from(JsonText.parse(response));
         } catch (JsonProcessingException e) {
             return Optional.of(NOT_JSON);
         }

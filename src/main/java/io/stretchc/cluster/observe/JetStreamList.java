@@ -14,8 +14,8 @@ public final class JetStreamList {
     private JetStreamList() {}
 
     /** A listing could not be read to its end. The message says why, as the end of a sentence. */
-    public static final class Unlisted extends Exception {
-        private Unlisted(String reason) {
+    public static final class ListingException extends Exception {
+        private ListingException(String reason) {
             super(reason);
         }
     }
@@ -30,14 +30,14 @@ public final class JetStreamList {
      */
     public static SortedSet<String> read(
             ClusterQuery account, String endpoint, String key, Duration timeout, Consumer<JsonNode> onEntry)
-            throws QueryFault, Unlisted {
+            throws QueryFault, ListingException {
         var missing = new TreeSet<String>();
         long offset = 0;
         for (int page = 0; page < MAX_PAGES; page++) {
             Reply reply = account.ask("$JS.API." + endpoint, "{\"offset\":" + offset + "}", timeout);
             JsonNode response = reply.tree();
             if (!response.isObject() || response.path("error").isObject()) {
-                throw new Unlisted(describeFailure(reply, response));
+                throw new ListingException(describeFailure(reply, response));
             }
             response.path(key).forEach(onEntry);
             response.path("missing").forEach(name -> missing.add(name.asText()));
@@ -48,12 +48,12 @@ public final class JetStreamList {
                 return missing;
             }
         }
-        throw new Unlisted("the list has more than " + MAX_PAGES + " pages");
+        throw new ListingException("the list has more than " + MAX_PAGES + " pages");
     }
 
     /** Reads a listing of names, including those reported as {@code missing}. */
-    public static SortedSet<String> names(ClusterQuery account, String endpoint, String key, Duration timeout)
-            throws QueryFault, Unlisted {
+    public static SortedSet<String> readNames(ClusterQuery account, String endpoint, String key, Duration timeout)
+            throws QueryFault, ListingException {
         var names = new TreeSet<String>();
         SortedSet<String> missing = read(account, endpoint, key, timeout, n -> names.add(n.asText()));
         names.addAll(missing);

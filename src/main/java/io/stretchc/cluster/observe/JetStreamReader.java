@@ -98,7 +98,7 @@ record JetStreamReader(
 
     /** Runs requests in parallel, and returns their results in the order of the tasks. */
     static <T> List<T> runInParallel(List<Callable<T>> tasks, int parallelism) throws QueryFault {
-        return Threads.together(
+        return Threads.runAll(
                 "observe",
                 parallelism,
                 tasks,
@@ -242,7 +242,7 @@ record JetStreamReader(
         if (detail == Detail.FULL) {
             request.put("consumer", true).put("config", true);
         }
-        return JsonText.line(request.put("offset", offset).put("limit", ACCOUNTS_PER_PAGE));
+        return JsonText.toLine(request.put("offset", offset).put("limit", ACCOUNTS_PER_PAGE));
     }
 
     private static JsonNode parsePage(

@@ -8,9 +8,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -79,13 +79,13 @@ public final class Observer {
      * This method then reconnects, waits until the heartbeat has expired, and observes once more. A polling observer
      * does not wait.
      */
-    public ClusterSnapshot observe(Expected expected) throws QueryFault {
+    public ClusterSnapshot observe(ExpectedCluster expected) throws QueryFault {
         ClusterSnapshot snapshot = observeAndAdaptTimeouts(expected);
         // How long the meta leader's last heartbeats still vouch for servers that did not respond.
         Duration heartbeatValidity = snapshot.meta().members().stream()
                 .filter(m -> m.name() != null
                         && snapshot.server(m.name())
-                                .filter(s -> !s.greetedOnly())
+                                .filter(s -> !s.isGreetingOnly())
                                 .isEmpty())
                 .map(m -> snapshot.meta().remainingHeartbeatValidity(m))
                 .max(Comparator.naturalOrder())
@@ -105,14 +105,15 @@ public final class Observer {
     }
 
     /** Returns whether a server reports its accounts, and the given one is not among them. */
-    public static boolean lacks(ServerState server, String account) {
+    public static boolean lacksAccount(ServerState server, String account) {
         String settings = server.now().settings();
-        JsonNode accounts = JsonText.tree(settings == null ? "{}" : settings).path("accounts");
+        JsonNode accounts =
+                JsonText.parseOrMissing(settings == null ? "{}" : settings).path("accounts");
         return !accounts.isEmpty() && !accounts.has(account);
     }
 
     /** Observes once. If a request timed out, shortens the timeouts, so that later observations are not as slow. */
-    private ClusterSnapshot observeAndAdaptTimeouts(Expected expected) throws QueryFault {
+    private ClusterSnapshot observeAndAdaptTimeouts(ExpectedCluster expected) throws QueryFault {
         Instant start = clock.instant();
         ClusterSnapshot snapshot = observeOnce(expected);
         if (Duration.between(start, clock.instant()).compareTo(timeouts.request()) > 0) {
@@ -121,7 +122,7 @@ public final class Observer {
         return snapshot;
     }
 
-    private ClusterSnapshot observeOnce(Expected expected) throws QueryFault {
+    private ClusterSnapshot observeOnce(ExpectedCluster expected) throws QueryFault {
         var gaps = new ConcurrentLinkedQueue<Gap>();
         List<ServerState> responding = pingAll(expected, gaps);
         if (responding.isEmpty()) {
@@ -199,13 +200,13 @@ public final class Observer {
      * or are partitioned from this one. Their start time and JetStream state are unknown.
      */
     private static List<ServerState> recordUnreachable(
-            List<Doorkeeper> greetings, Expected expected, Collection<Gap> gaps) {
+            List<Doorkeeper> greetings, ExpectedCluster expected, Collection<Gap> gaps) {
         var unreachable = new ArrayList<ServerState>();
         for (Doorkeeper greeting : greetings) {
             String name = greeting.name().isEmpty() ? greeting.id() : greeting.name();
             gaps.add(Gap.ofServer(
                     new ServerName(name),
-                    "it accepts connections and claims to be in cluster " + Messages.of(greeting.cluster())
+                    "it accepts connections and claims to be in cluster " + Messages.quote(greeting.cluster())
                             + ", but does not answer through the cluster that was asked"));
             JsonNode server = JsonNodeFactory.instance
                     .objectNode()
@@ -233,7 +234,8 @@ public final class Observer {
         String account = reply.tree().path("data").path("account").asText("");
         String cause = account.isEmpty()
                 ? "No server answers: the login is not to the system account."
-                : "The login is to the account " + Messages.of(account) + ", where no server answers system requests.";
+                : "The login is to the account " + Messages.quote(account)
+                        + ", where no server answers system requests.";
         return QueryFault.login(cause
                 + " Observing a cluster requires a login to its system account. If this one comes from"
                 + " `NATS_USER` in your environment, unset it.");
@@ -252,7 +254,7 @@ public final class Observer {
      * Pings all servers. The wait does not end with the last expected server, because unexpected ones matter too: an
      * arbiter, another cluster, or a second process with the same name. It ends early only for a standalone server.
      */
-    private List<ServerState> pingAll(Expected expected, Collection<Gap> gaps) throws QueryFault {
+    private List<ServerState> pingAll(ExpectedCluster expected, Collection<Gap> gaps) throws QueryFault {
         List<String> replies = system.askAll(
                 "$SYS.REQ.SERVER.PING",
                 "",
@@ -261,7 +263,7 @@ public final class Observer {
                 a -> expected.sites().size() < 2 && ServerReplyParser.isStandalone(a));
         var byId = new TreeMap<String, ServerState>();
         for (String text : replies) {
-            Optional<ServerState> server = parseServer(JsonText.tree(text), expected, gaps);
+            Optional<ServerState> server = parseServer(JsonText.parseOrMissing(text), expected, gaps);
             if (server.isEmpty()) {
                 gaps.add(Gap.ofCensus("an answer is not from a nats-server"));
             }
@@ -270,7 +272,7 @@ public final class Observer {
         return new ArrayList<>(byId.values());
     }
 
-    private static Optional<ServerState> parseServer(JsonNode reply, Expected expected, Collection<Gap> gaps) {
+    private static Optional<ServerState> parseServer(JsonNode reply, ExpectedCluster expected, Collection<Gap> gaps) {
         return ServerReplyParser.parseServer(reply.path("server"), reply.path("statsz"), expected, gaps);
     }
 
@@ -278,7 +280,7 @@ public final class Observer {
      * Queries the servers that sent a greeting but missed the ping, as happens behind a busy link. This costs no time
      * for a partitioned server: the connected one reports at once that there are no responders.
      */
-    private List<ServerState> queryDirectly(List<Doorkeeper> greetings, Expected expected, Collection<Gap> gaps)
+    private List<ServerState> queryDirectly(List<Doorkeeper> greetings, ExpectedCluster expected, Collection<Gap> gaps)
             throws QueryFault {
         var tasks = new ArrayList<Callable<JsonNode>>();
         greetings.forEach(d -> tasks.add(

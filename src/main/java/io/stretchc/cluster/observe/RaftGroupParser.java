@@ -38,7 +38,7 @@ final class RaftGroupParser {
                 .sorted(Comparator.comparing(s -> s.state().name()))
                 .toList();
         List<ServerReport> claimants =
-                inDomain.stream().filter(s -> s.state().namesItselfLeader()).toList();
+                inDomain.stream().filter(s -> s.state().claimsMetaLeadership()).toList();
         List<ServerName> claims =
                 claimants.stream().map(s -> s.state().name()).distinct().toList();
         if (claims.size() == 1) {

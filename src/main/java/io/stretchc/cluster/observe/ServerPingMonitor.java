@@ -56,7 +56,7 @@ public final class ServerPingMonitor implements ClusterQuery {
     }
 
     private void recordReply(String text) {
-        String id = JsonText.tree(text).path("server").path("id").asText("");
+        String id = JsonText.parseOrMissing(text).path("server").path("id").asText("");
         if (!id.isEmpty()) {
             synchronized (repliesById) {
                 long now = nanos.getAsLong();
@@ -84,7 +84,7 @@ public final class ServerPingMonitor implements ClusterQuery {
                     repliesById.wait(POLL_MILLIS);
                 }
             } catch (InterruptedException e) {
-                throw Threads.interrupted(QueryFault.lost("Interrupted while asking the servers."));
+                throw Threads.restoreInterrupt(QueryFault.lost("Interrupted while asking the servers."));
             }
             return recentReplies();
         }

@@ -27,7 +27,7 @@ final class ServerReplyParser {
      * @param statistics the body of the reply; only that of a ping lists the connections
      */
     static Optional<ServerState> parseServer(
-            JsonNode server, JsonNode statistics, Expected expected, Collection<Gap> gaps) {
+            JsonNode server, JsonNode statistics, ExpectedCluster expected, Collection<Gap> gaps) {
         String id = server.path("id").asText("");
         String text = server.path("name").asText(id);
         if (id.isEmpty() || text.isEmpty()) {
@@ -66,12 +66,12 @@ final class ServerReplyParser {
     }
 
     /** Returns the shortest round-trip time to each server. A route reports 0 before its first pong. */
-    static List<ServerState.Trip> parseRoundTrips(JsonNode routes) {
+    static List<ServerState.RoundTrip> parseRoundTrips(JsonNode routes) {
         var trips = new TreeMap<ServerName, Duration>();
         for (JsonNode route : routes) {
             String to = route.path("remote_name").asText("");
             Age time = Age.parse(route.path("rtt").asText("")).orElse(null);
-            if (!to.isEmpty() && time != null && !time.none()) {
+            if (!to.isEmpty() && time != null && !time.isZero()) {
                 trips.merge(
                         new ServerName(to),
                         Duration.ofNanos(time.nanoseconds().longValue()),
@@ -79,7 +79,7 @@ final class ServerReplyParser {
             }
         }
         return trips.entrySet().stream()
-                .map(t -> new ServerState.Trip(t.getKey(), t.getValue()))
+                .map(t -> new ServerState.RoundTrip(t.getKey(), t.getValue()))
                 .toList();
     }
 
@@ -96,7 +96,7 @@ final class ServerReplyParser {
      * other server in its system account. {@code active_servers} counts those, including leaf nodes (2.9.10 to 2.15.1).
      */
     static boolean isStandalone(String text) {
-        JsonNode reply = JsonText.tree(text);
+        JsonNode reply = JsonText.parseOrMissing(text);
         JsonNode statistics = reply.path("statsz");
         return reply.path("server").path("cluster").asText("").isEmpty()
                 && statistics.path("active_servers").asInt() == 1

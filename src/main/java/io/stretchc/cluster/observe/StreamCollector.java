@@ -122,9 +122,9 @@ final class StreamCollector {
      * also compares the two streams. It ignores differences below 1 %, because servers reply at different moments.
      */
     private StreamState.Origin correctLag(String account, Entry entry, StreamState.Origin origin) {
-        Optional<StreamState.Copy> originReplica = Optional.ofNullable(entries.get(new Key(account, origin.name())))
+        Optional<StreamState.Replica> originReplica = Optional.ofNullable(entries.get(new Key(account, origin.name())))
                 .flatMap(Entry::leaderReplica);
-        Optional<StreamState.Copy> ownReplica = entry.leaderReplica();
+        Optional<StreamState.Replica> ownReplica = entry.leaderReplica();
         if (originReplica.isEmpty() || ownReplica.isEmpty()) {
             return origin;
         }
@@ -133,11 +133,13 @@ final class StreamCollector {
         if (lag <= expected / 100) {
             return origin;
         }
-        return new StreamState.Origin(origin.name(), Math.max(origin.lag(), lag), origin.heard(), origin.error());
+        return new StreamState.Origin(
+                origin.name(), Math.max(origin.lag(), lag), origin.sinceContact(), origin.error());
     }
 
     /** Returns 0 unless the stream is a plain mirror of the origin, or has it as its only, unfiltered source. */
-    private static long expectedLastSequence(ParsedStreamConfig config, String origin, StreamState.Copy originReplica) {
+    private static long expectedLastSequence(
+            ParsedStreamConfig config, String origin, StreamState.Replica originReplica) {
         Predicate<StreamSource> copiesEverything = source -> source.name().equals(origin) && !source.hasOptions();
         if (config.mirror().filter(copiesEverything).isPresent()) {
             return originReplica.lastSequence();
@@ -173,7 +175,7 @@ final class StreamCollector {
     /** The merged reports about one stream. */
     private static final class Entry {
         private final SortedSet<ServerName> leaders = new TreeSet<>();
-        private final List<StreamState.Copy> replicas = new ArrayList<>();
+        private final List<StreamState.Replica> replicas = new ArrayList<>();
         private final TreeMap<String, ConsumerReport> consumers = new TreeMap<>();
         private StreamReport bestReport;
         private List<StreamState.Origin> origins = List.of();
@@ -197,7 +199,7 @@ final class StreamCollector {
         }
 
         /** Returns the leader's replica, if exactly one server claims to be the leader. */
-        Optional<StreamState.Copy> leaderReplica() {
+        Optional<StreamState.Replica> leaderReplica() {
             return leaders.size() == 1
                     ? replicas.stream()
                             .filter(c -> c.server().equals(leaders.first()))

@@ -20,7 +20,7 @@ final class StreamDetailParser {
         JsonNode state = stream.path("state");
         long first = state.path("first_seq").asLong();
         long last = state.path("last_seq").asLong();
-        var replica = new StreamState.Copy(
+        var replica = new StreamState.Replica(
                 server, state.path("messages").asLong(), state.path("bytes").asLong(), first, last);
         var consumers = new ArrayList<StreamReport.ConsumerReport>();
         stream.path("consumer_detail").forEach(c -> consumers.add(parseConsumer(server, c, config.replicas())));

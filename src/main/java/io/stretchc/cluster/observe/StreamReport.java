@@ -22,7 +22,7 @@ record StreamReport(
         boolean isLeader,
         StreamConfig config,
         List<Member> members,
-        StreamState.Copy replica,
+        StreamState.Replica replica,
         List<ConsumerReport> consumers,
         List<StreamState.Origin> origins,
         @Nullable String pendingChange) {

@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record Timeouts(Duration quiet, Duration ping, Duration request, Duration perServer, int parallelism) {
     /** Long enough for servers on other continents. */
-    public static final Timeouts USUAL = new Timeouts(
+    public static final Timeouts DEFAULT = new Timeouts(
             Duration.ofMillis(750), Duration.ofSeconds(5), Duration.ofSeconds(8), Duration.ofSeconds(20), 4);
 
     /** Returns these timeouts with a shorter one per request, for a cluster in which a request has timed out. */

@@ -32,7 +32,7 @@ public final class RestartSafety {
         this.snapshot = snapshot;
         this.stopping = List.copyOf(stopping);
         this.reachablePeerIds = snapshot.voters().stream()
-                .filter(server -> !server.greetedOnly() && server.jetstream() != ServerState.JetStream.DISABLED)
+                .filter(server -> !server.isGreetingOnly() && server.jetstream() != ServerState.JetStream.DISABLED)
                 .map(ServerState::peer)
                 .collect(Collectors.toSet());
     }
@@ -108,13 +108,13 @@ public final class RestartSafety {
             return false;
         }
         long peersThatCanCatchUp = consumer.members().stream()
-                .filter(peer -> !peer.on(stopping) && snapshot.meta().counts(peer.peer()))
+                .filter(peer -> !peer.isAnyOf(stopping) && snapshot.meta().hasMember(peer.peer()))
                 .count();
         return impact.remainingCurrentPeers() < Math.min(impact.quorum(), peersThatCanCatchUp);
     }
 
     private boolean isOnStoppingServer(List<Member> peers) {
-        return peers.stream().anyMatch(peer -> peer.on(stopping));
+        return peers.stream().anyMatch(peer -> peer.isAnyOf(stopping));
     }
 
     private QuorumImpact assess(List<Member> peers, int size, boolean hasLeader) {
@@ -122,7 +122,7 @@ public final class RestartSafety {
                 .filter(peer -> reachablePeerIds.contains(peer.peer()))
                 .toList();
         long remainingCurrent = reachable.stream()
-                .filter(peer -> peer.keepsUp() && !peer.on(stopping))
+                .filter(peer -> peer.keepsUp() && !peer.isAnyOf(stopping))
                 .count();
         List<Member> lagging =
                 reachable.stream().filter(peer -> !peer.keepsUp()).toList();

@@ -3,9 +3,9 @@ package io.stretchc.cluster.snapshot;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.TreeSet;
@@ -18,24 +18,24 @@ import org.jspecify.annotations.Nullable;
  * split-brain.
  *
  * @param missing expected servers that did not respond
- * @param strangers servers of this cluster that the topology does not declare; empty without a topology
- * @param doubles names that more than one process uses; their peers take these processes for one member
+ * @param undeclared servers of this cluster that the topology does not declare; empty without a topology
+ * @param duplicates names that more than one process uses; their peers take these processes for one member
  * @param foreignClusters clusters that responded instead of this one, or that only share its addresses; the empty name
  *     stands for servers outside any cluster
- * @param connected other clusters that are connected to this one by gateways or leaf nodes
- * @param cutOff servers of this cluster that accept connections but are not reachable through it
- * @param claims all servers that claim to be the meta leader
+ * @param connectedClusters other clusters that are connected to this one by gateways or leaf nodes
+ * @param partitioned servers of this cluster that accept connections but are not reachable through it
+ * @param metaLeaderClaims all servers that claim to be the meta leader
  * @param versions the distinct versions of this cluster's servers, oldest first
  */
 public record Census(
         String cluster,
         List<ServerName> missing,
-        List<ServerName> strangers,
-        List<ServerName> doubles,
+        List<ServerName> undeclared,
+        List<ServerName> duplicates,
         List<String> foreignClusters,
-        List<String> connected,
-        List<ServerName> cutOff,
-        List<ServerName> claims,
+        List<String> connectedClusters,
+        List<ServerName> partitioned,
+        List<ServerName> metaLeaderClaims,
         List<ServerVersion> versions) {
     /**
      * The servers that a topology expects.
@@ -43,16 +43,16 @@ public record Census(
      * @param servers the regular servers, which must run
      * @param standbys arbiters, stand-ins and replacements, which may run
      */
-    public record Roll(String cluster, List<ServerName> servers, List<ServerName> standbys) {
+    public record ExpectedServers(String cluster, List<ServerName> servers, List<ServerName> standbys) {
         /** Returns null for a topology of one standalone server. */
-        public static @Nullable Roll of(ResolvedTopology topology) {
+        public static @Nullable ExpectedServers of(ResolvedTopology topology) {
             ClusterModel backbone = topology.backbone();
-            return backbone.lone()
+            return backbone.isStandalone()
                     ? null
-                    : new Roll(
+                    : new ExpectedServers(
                             backbone.name(),
                             ServerModel.names(backbone.servers()),
-                            ServerModel.names(backbone.reserves()));
+                            ServerModel.names(backbone.standbys()));
         }
     }
 
@@ -62,7 +62,7 @@ public record Census(
      * @param expectedServers the expected servers; null without a topology, in which case only unconnected clusters are
      *     foreign
      */
-    public static Census of(ClusterSnapshot snapshot, @Nullable Roll expectedServers) {
+    public static Census of(ClusterSnapshot snapshot, @Nullable ExpectedServers expectedServers) {
         String cluster = expectedServers == null ? snapshot.cluster() : expectedServers.cluster();
         var names = new TreeSet<ServerName>();
         var duplicates = new TreeSet<ServerName>();
@@ -72,7 +72,7 @@ public record Census(
         var versions = new TreeSet<ServerVersion>();
         for (ServerState server : snapshot.servers()) {
             if (!server.cluster().equals(cluster)) {
-                if (server.greetedOnly()) {
+                if (server.isGreetingOnly()) {
                     foreign.add(server.cluster());
                 } else {
                     connected.add(server.cluster());
@@ -82,7 +82,7 @@ public record Census(
             if (!names.add(server.name())) {
                 duplicates.add(server.name());
             }
-            if (server.greetedOnly() && !snapshot.meta().hasRecentHeartbeat(server.name())) {
+            if (server.isGreetingOnly() && !snapshot.meta().hasRecentHeartbeat(server.name())) {
                 partitioned.add(server.name());
             }
             versions.add(server.version());
@@ -109,55 +109,56 @@ public record Census(
     }
 
     /** Returns whether the addresses lead to more than one cluster, or to a cluster other than the topology's. */
-    public boolean twoClusters() {
+    public boolean hasForeignClusters() {
         return !foreignClusters.isEmpty();
     }
 
     /** Returns a sentence about the connected clusters; empty if there are none. */
-    public String neighbours() {
-        return connected.isEmpty()
+    public String describeConnectedClusters() {
+        return connectedClusters.isEmpty()
                 ? ""
-                : "The login also reaches " + describeClusters(connected) + ". This is about " + Messages.of(cluster)
-                        + " only.";
+                : "The login also reaches " + describeClusters(connectedClusters) + ". This is about "
+                        + Messages.quote(cluster) + " only.";
     }
 
     private static String describeClusters(List<String> clusters) {
         return clusters.stream()
-                .map(name ->
-                        name.isEmpty() ? "servers outside any cluster" : "servers of the cluster " + Messages.of(name))
+                .map(name -> name.isEmpty()
+                        ? "servers outside any cluster"
+                        : "servers of the cluster " + Messages.quote(name))
                 .collect(Collectors.joining(", "));
     }
 
     /** Returns a message about the foreign clusters, with a remedy. */
-    public String otherClusters() {
+    public String describeForeignClusters() {
         String others = describeClusters(foreignClusters);
         if (!versions.isEmpty()) {
-            return Messages.text(
+            return Messages.format(
                     "The addresses lead to more than one cluster: to `%s`, and also to %s.", cluster, others);
         }
-        String joinRemedy = Messages.text("""
+        String joinRemedy = Messages.format("""
                 If one of them is to become part of the cluster: `stretchc plan converge` says what becomes of its
                 streams.""");
-        String renameRemedy = Messages.text("""
+        String renameRemedy = Messages.format("""
                 If you renamed the cluster in the topology, change the name back: a running cluster must keep its
                 name.""");
-        return Messages.text(
+        return Messages.format(
                 "No server of the cluster `%s` answers, only %s. %s",
                 cluster, others, foreignClusters.equals(List.of("")) ? joinRemedy : renameRemedy);
     }
 
     /** Returns whether several servers claim to be the meta leader: split-brain, or an election in progress. */
-    public boolean twoLeaders() {
-        return claims.size() > 1;
+    public boolean hasSeveralMetaLeaders() {
+        return metaLeaderClaims.size() > 1;
     }
 
     /** Returns whether the servers run different versions. Only the features of the oldest are then reliable. */
-    public boolean mixedVersions() {
+    public boolean hasMixedVersions() {
         return versions.size() > 1;
     }
 
     /** Returns the oldest running version if stretchc does not support it, otherwise null. */
-    public @Nullable ServerVersion tooOld() {
+    public @Nullable ServerVersion unsupportedVersion() {
         return versions.isEmpty() || ServerFact.SUPPORTED.isTrueFor(versions.get(0)) ? null : versions.get(0);
     }
 }

@@ -7,7 +7,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public record ClusterSnapshot(
         @JsonProperty("servers") List<ServerState> servers,
         @JsonProperty("meta") MetaGroup meta,
         @JsonProperty("streams") List<StreamState> streams,
-        @JsonProperty("gaps") @Key(passing = true) List<Gap> gaps) {
+        @JsonProperty("gaps") @Stored(isVolatile = true) List<Gap> gaps) {
     public ClusterSnapshot {
         servers = servers.stream()
                 .sorted(Comparator.comparing((ServerState s) -> s.name().text())
@@ -181,7 +181,7 @@ public record ClusterSnapshot(
     public List<ServerName> unheard() {
         Stream<ServerName> withoutJetStreamReply = members().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.UNKNOWN)
-                .filter(s -> !s.greetedOnly() || (meta.hasRecentHeartbeat(s.name()) && !isReachable(s.name())))
+                .filter(s -> !s.isGreetingOnly() || (meta.hasRecentHeartbeat(s.name()) && !isReachable(s.name())))
                 .map(ServerState::name);
         Stream<ServerName> heardOnlyByLeader = meta.members().stream()
                 .map(Member::name)
@@ -195,7 +195,7 @@ public record ClusterSnapshot(
 
     /** Returns whether a process with this name is reachable through the cluster, and does not just send INFO. */
     private boolean isReachable(ServerName name) {
-        return servers.stream().anyMatch(s -> s.name().equals(name) && !s.greetedOnly());
+        return servers.stream().anyMatch(s -> s.name().equals(name) && !s.isGreetingOnly());
     }
 
     /**
@@ -206,7 +206,7 @@ public record ClusterSnapshot(
     public List<ServerName> switchedOff() {
         return members().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.DISABLED)
-                .filter(s -> meta.now().leader() != null && meta.counts(s.name()))
+                .filter(s -> meta.now().leader() != null && meta.hasMember(s.name()))
                 .map(ServerState::name)
                 .toList();
     }
@@ -216,7 +216,7 @@ public record ClusterSnapshot(
      * Stand-ins have that tag and a regular server's name too, but are not included.
      */
     public List<ServerName> evacuated(ClusterModel declared) {
-        List<ServerModel> standIns = declared.reserves(Role.STAND_IN);
+        List<ServerModel> standIns = declared.standbys(Role.STAND_IN);
         return declared.servers().stream()
                 .filter(model -> !model.tags().contains(Tag.NO_STREAMS) && isDrained(model, standIns))
                 .map(ServerModel::name)
@@ -227,7 +227,7 @@ public record ClusterSnapshot(
     private boolean isDrained(ServerModel model, List<ServerModel> standIns) {
         List<String> tags = server(model.name()).map(ServerState::tags).orElse(List.of());
         return tags.contains(Tag.NO_STREAMS)
-                && standIns.stream().noneMatch(s -> s.name().equals(model.name()) && s.standsIn(tags, model));
+                && standIns.stream().noneMatch(s -> s.name().equals(model.name()) && s.isRunningAsStandIn(tags, model));
     }
 
     /**
@@ -259,7 +259,7 @@ public record ClusterSnapshot(
      */
     public List<ServerState> partners() {
         return servers.stream()
-                .filter(s -> !s.cluster().equals(cluster) && Objects.equals(s.domain(), domain) && !s.greetedOnly())
+                .filter(s -> !s.cluster().equals(cluster) && Objects.equals(s.domain(), domain) && !s.isGreetingOnly())
                 .filter(this::votesInMetaGroup)
                 .toList();
     }
@@ -267,7 +267,7 @@ public record ClusterSnapshot(
     /** Without a list of members, a server that reports a group of the same size is taken to be in it. */
     private boolean votesInMetaGroup(ServerState server) {
         if (!meta.members().isEmpty()) {
-            return meta.counts(server.peer());
+            return meta.hasMember(server.peer());
         }
         ServerState.MetaView view = server.now().meta();
         return view != null && meta.size() > 0 && view.clusterSize() == meta.size();

@@ -3,7 +3,7 @@ package io.stretchc.cluster.snapshot;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.release.Quorum;
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,9 +21,11 @@ public record ConsumerState(
         @JsonProperty("name") String name,
         @JsonProperty("durable") boolean durable,
         @JsonProperty("replicas") int replicas,
-        @JsonProperty("config") @Key(json = true) String json,
+        @JsonProperty("config") @Stored(isRawJson = true) String json,
         @JsonProperty("members") List<Member> members,
-        @JsonProperty("now") @Key(passing = true) @Nullable Now now) {
+
+        @JsonProperty("now") @Stored(isVolatile = true) @Nullable
+        Now now) {
     public ConsumerState {
         members = members.stream().sorted(Member.BY_PEER).toList();
     }
@@ -47,17 +49,17 @@ public record ConsumerState(
     }
 
     /** Returns whether the meta leader lists the consumer, but no reachable server has a replica. */
-    public boolean unseen() {
+    public boolean isListedOnly() {
         return members.isEmpty() && now == null;
     }
 
     /** Returns whether the consumer is or may be durable. Ephemeral consumers come and go with their clients. */
-    public boolean counts() {
-        return durable || unseen();
+    public boolean mayBeDurable() {
+        return durable || isListedOnly();
     }
 
     /** Returns whether too few of its members are alive to elect a leader. */
-    public boolean away(Predicate<Member> isAlive) {
+    public boolean hasLostQuorum(Predicate<Member> isAlive) {
         return members.stream().filter(isAlive).count() < Quorum.of(Math.max(1, members.size()));
     }
 
@@ -65,17 +67,17 @@ public record ConsumerState(
      * Returns whether a replica on a reachable server is behind. The consumer would lose its position if the other
      * replicas were removed now.
      */
-    public boolean catchingUp(Predicate<Member> isReachable) {
+    public boolean isCatchingUp(Predicate<Member> isReachable) {
         return durable && now != null && members.stream().anyMatch(m -> isReachable.test(m) && !m.keepsUp());
     }
 
     /** Returns whether a durable consumer has a quorum but no leader, and so delivers nothing. */
-    public boolean leaderless(Predicate<Member> isReachable) {
-        return durable && now == null && !members.isEmpty() && !away(isReachable);
+    public boolean isLeaderless(Predicate<Member> isReachable) {
+        return durable && now == null && !members.isEmpty() && !hasLostQuorum(isReachable);
     }
 
     /** Returns whether a durable consumer with a leader has fewer members than it should have. */
-    public boolean lacks(int streamReplicas) {
+    public boolean isUnderReplicated(int streamReplicas) {
         int wanted = replicas == 0 ? streamReplicas : Math.min(replicas, streamReplicas);
         return durable && now != null && members.size() < wanted;
     }
@@ -84,7 +86,7 @@ public record ConsumerState(
      * The position of a consumer, as its leader reports it.
      *
      * @param delivered the last stream sequence that was delivered
-     * @param deliveredConsumer the consumer sequence of that delivery
+     * @param deliveredConsumerSequence the consumer sequence of that delivery
      * @param ackFloor the stream sequence up to which all messages are acknowledged
      * @param pending the number of matching messages that were not delivered yet
      * @param ackPending the number of messages that were delivered but not acknowledged
@@ -92,7 +94,7 @@ public record ConsumerState(
     public record Now(
             @JsonProperty("leader") ServerName leader,
             @JsonProperty("delivered") long delivered,
-            @JsonProperty("delivered_consumer") long deliveredConsumer,
+            @JsonProperty("delivered_consumer") long deliveredConsumerSequence,
             @JsonProperty("ack_floor") long ackFloor,
             @JsonProperty("ack_floor_consumer") long ackFloorConsumer,
             @JsonProperty("pending") long pending,

@@ -2,7 +2,7 @@ package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Member(
         @JsonProperty("name") @Nullable ServerName name,
         @JsonProperty("peer") String peer,
-        @JsonProperty("now") @Key(passing = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
     static final Comparator<Member> BY_PEER = Comparator.comparing(Member::peer);
 
     /**
@@ -56,7 +56,7 @@ public record Member(
         return name == null ? server.peerId().equals(peer) : server.equals(name);
     }
 
-    public boolean on(Collection<ServerName> servers) {
+    public boolean isAnyOf(Collection<ServerName> servers) {
         return servers.stream().anyMatch(this::is);
     }
 
@@ -74,7 +74,7 @@ public record Member(
         return now.current() && !now.offline() && now.lag() == 0;
     }
 
-    public Member keepingUp(boolean keepsUp) {
+    public Member withKeepsUp(boolean keepsUp) {
         return new Member(name, peer, new Now(now.current(), now.offline(), now.lag(), now.active(), keepsUp));
     }
 }

@@ -2,7 +2,7 @@ package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record MetaGroup(
         @JsonProperty("size") int size,
         @JsonProperty("members") List<Member> members,
-        @JsonProperty("now") @Key(passing = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
     /** Members send a heartbeat every second; one that the leader has not heard from for this long may be dead. */
     public static final Duration HEARTBEAT_VALIDITY = Duration.ofSeconds(2);
 
@@ -57,17 +57,17 @@ public record MetaGroup(
                 : Duration.ZERO;
     }
 
-    public boolean counts(String peer) {
+    public boolean hasMember(String peer) {
         return members.stream().anyMatch(m -> m.peer().equals(peer));
     }
 
-    public boolean counts(ServerName server) {
+    public boolean hasMember(ServerName server) {
         return members.stream().anyMatch(m -> m.is(server));
     }
 
     /** Returns whether a server is a member, or the members are unknown, as in older snapshots without a leader. */
-    public boolean mayCount(ServerName server) {
-        return members.isEmpty() || counts(server);
+    public boolean mayHaveMember(ServerName server) {
+        return members.isEmpty() || hasMember(server);
     }
 
     /** Returns the natural quorum, which ignores an active rescue. */

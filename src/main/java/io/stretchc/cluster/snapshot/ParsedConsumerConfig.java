@@ -19,7 +19,7 @@ public final class ParsedConsumerConfig {
 
     /** Parses a configuration. Text that is not a JSON object gives a configuration without fields. */
     public static ParsedConsumerConfig parse(String json) {
-        return from(JsonText.tree(json));
+        return from(JsonText.parseOrMissing(json));
     }
 
     /** Wraps a parsed configuration, such as the {@code config} of a CONSUMER.INFO response. */
@@ -57,6 +57,6 @@ public final class ParsedConsumerConfig {
 
     /** Writes all fields, in their original order. */
     public String toJson() {
-        return JsonText.line(fields);
+        return JsonText.toLine(fields);
     }
 }

@@ -22,7 +22,7 @@ public final class ParsedStreamConfig {
 
     /** Parses a configuration. Text that is not a JSON object gives a configuration without fields. */
     public static ParsedStreamConfig parse(String json) {
-        return from(JsonText.tree(json));
+        return from(JsonText.parseOrMissing(json));
     }
 
     /** Wraps a parsed configuration, such as the {@code config} of a STREAM.INFO response. */
@@ -112,6 +112,6 @@ public final class ParsedStreamConfig {
 
     /** Writes all fields, in their original order. */
     public String toJson() {
-        return JsonText.line(fields);
+        return JsonText.toLine(fields);
     }
 }

@@ -7,7 +7,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Inline;
 import io.stretchc.platform.json.JsonText;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -27,10 +27,13 @@ public record ServerState(
         @JsonProperty("version") ServerVersion version,
         @JsonProperty("cluster") String cluster,
         @JsonProperty("domain") @Nullable String domain,
-        @JsonProperty("site") @Key(passing = true) @Nullable SiteName site,
+
+        @JsonProperty("site") @Stored(isVolatile = true) @Nullable
+        SiteName site,
+
         @JsonProperty("tags") List<String> tags,
         @JsonProperty("jetstream") JetStream jetstream,
-        @JsonProperty("now") @Key(passing = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
     public ServerState {
         tags = List.copyOf(tags);
     }
@@ -53,7 +56,7 @@ public record ServerState(
     public static final List<String> STORAGE_TYPES = List.of("file", "memory");
 
     /** Returns how many routes and gateways the server has closed as slow consumers since it started. */
-    public long slow() {
+    public long slowLinkCount() {
         return now.links() == null ? 0 : now.links().slowLinkCount();
     }
 
@@ -70,7 +73,7 @@ public record ServerState(
     }
 
     /** Returns whether the server started less than a minute ago, and so may still be joining its Raft groups. */
-    public boolean young() {
+    public boolean hasJustStarted() {
         if (now.started() == null || now.links() == null) {
             return false;
         }
@@ -84,7 +87,7 @@ public record ServerState(
      * @param id the server id, which is new at each start
      * @param started the start time as RFC 3339; null if it was not reported
      * @param configDigest the digest of the running configuration, {@code sha256:...}; from nats-server 2.11 on
-     * @param configured when the configuration was last loaded, as RFC 3339; null if VARZ was not requested
+     * @param configLoadTime when the configuration was last loaded, as RFC 3339; null if VARZ was not requested
      * @param meta the meta group as this server sees it; reliable only if the server claims to be the leader
      * @param settings the reported settings, as JSON with the keys of a configuration file; null if VARZ was not
      *     requested
@@ -94,11 +97,11 @@ public record ServerState(
             @JsonProperty("id") String id,
             @JsonProperty("started") @Nullable String started,
             @JsonProperty("config_digest") @Nullable String configDigest,
-            @JsonProperty("configured") @Nullable String configured,
+            @JsonProperty("configured") @Nullable String configLoadTime,
             @JsonProperty("meta") @Nullable MetaView meta,
             Usage usage,
 
-            @JsonProperty("settings") @Key(json = true) @Nullable
+            @JsonProperty("settings") @Stored(isRawJson = true) @Nullable
             String settings,
 
             @JsonProperty("links") @Nullable Links links) {
@@ -114,7 +117,7 @@ public record ServerState(
         }
 
         public Now with(MetaView view) {
-            return new Now(id, started, configDigest, configured, view, usage, settings, links);
+            return new Now(id, started, configDigest, configLoadTime, view, usage, settings, links);
         }
     }
 
@@ -131,10 +134,10 @@ public record ServerState(
             @JsonProperty("storage") long storage,
             @JsonProperty("memory") long memory,
 
-            @JsonProperty("storage_limit") @Key(optional = true)
+            @JsonProperty("storage_limit") @Stored(optional = true)
             long storageLimit,
 
-            @JsonProperty("memory_limit") @Key(optional = true)
+            @JsonProperty("memory_limit") @Stored(optional = true)
             long memoryLimit) {
         public static final Usage NONE = new Usage(0, 0, 0, 0);
 
@@ -146,7 +149,7 @@ public record ServerState(
         /**
          * Returns whether a kind of storage is at its limit. The server then stores nothing more in it (2.10 to 2.15).
          */
-        public boolean full(String storageType) {
+        public boolean isFull(String storageType) {
             return limit(storageType) > 0 && used(storageType) >= limit(storageType);
         }
 
@@ -177,8 +180,8 @@ public record ServerState(
             @JsonProperty("gateways") List<String> gateways,
             @JsonProperty("leafs") @Nullable List<String> leafNodes,
             @JsonProperty("certificate_ends") @Nullable String certificateExpiry,
-            @JsonProperty("slow") @Key(optional = true) long slowLinkCount,
-            @JsonProperty("trips") @Key(optional = true) List<Trip> roundTrips) {
+            @JsonProperty("slow") @Stored(optional = true) long slowLinkCount,
+            @JsonProperty("trips") @Stored(optional = true) List<RoundTrip> roundTrips) {
         public Links {
             roundTrips = List.copyOf(roundTrips);
             routes = List.copyOf(routes);
@@ -188,7 +191,7 @@ public record ServerState(
     }
 
     /** The round-trip time to another server. */
-    public record Trip(
+    public record RoundTrip(
             @JsonProperty("to") ServerName to,
             @JsonProperty("time_ns") Duration time) {}
 
@@ -216,33 +219,33 @@ public record ServerState(
      * A server's Raft log of the meta group. Once a minute, the server writes a Raft snapshot and compacts the log.
      *
      * @param lastIndex the index of the last entry; 0 for a server that restarted with an empty store
-     * @param unsaved the number of applied entries that are not in a Raft snapshot yet
+     * @param entriesSinceSnapshot the number of applied entries that are not in a Raft snapshot yet
      */
     public record MetaLog(
             @JsonProperty("last") long lastIndex,
-            @JsonProperty("unsaved") long unsaved) {}
+            @JsonProperty("unsaved") long entriesSinceSnapshot) {}
 
     /**
      * Returns whether the server sent its INFO greeting but was not reached through the cluster. Only the reply to a
      * ping contains the start time.
      */
-    public boolean greetedOnly() {
+    public boolean isGreetingOnly() {
         return now.started() == null && jetstream == JetStream.UNKNOWN;
     }
 
     /** Returns whether the server has an empty Raft log. From 2.12 on, its vote counts only if all members vote. */
-    public boolean emptyVoter() {
+    public boolean hasEmptyMetaLog() {
         return now.meta() != null
                 && now.meta().log() != null
                 && now.meta().log().lastIndex() == 0;
     }
 
-    public boolean namesItselfLeader() {
+    public boolean claimsMetaLeadership() {
         return now.meta() != null && name.equals(now.meta().leader());
     }
 
     /** Returns whether the server is known to run with a gateway configuration. */
     public boolean hasGatewayListener() {
-        return now.settings() != null && JsonText.tree(now.settings()).has("gateway");
+        return now.settings() != null && JsonText.parseOrMissing(now.settings()).has("gateway");
     }
 }

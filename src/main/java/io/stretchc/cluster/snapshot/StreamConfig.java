@@ -3,7 +3,7 @@ package io.stretchc.cluster.snapshot;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.platform.json.Inline;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public record StreamConfig(
         @JsonProperty("subjects") List<String> subjects,
         @JsonProperty("storage") String storage,
         @JsonProperty("retention") String retention,
-        @JsonProperty("config") @Key(json = true) String json) {
+        @JsonProperty("config") @Stored(isRawJson = true) String json) {
 
     /** The configuration of a stream without a reachable replica. No server reports it, not even for STREAM.INFO. */
     public static final StreamConfig UNKNOWN = new StreamConfig(0, null, List.of(), List.of(), "", "", "{}");

@@ -1,9 +1,9 @@
 package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +23,7 @@ public record StreamState(
         StreamConfig config,
         @JsonProperty("members") List<Member> members,
         @JsonProperty("consumers") List<ConsumerState> consumers,
-        @JsonProperty("now") @Key(passing = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
     public StreamState {
         members = members.stream().sorted(Member.BY_PEER).toList();
         consumers = consumers.stream()
@@ -48,26 +48,26 @@ public record StreamState(
      * is down or stalled (seen from 2.10.27 to 2.15.1); once that server is back, its replica is overwritten or never
      * synchronised.
      */
-    public Optional<Copy> ahead() {
-        Optional<Copy> leaderReplica = copy(now.leader());
-        return leaderReplica.flatMap(l -> now.copies().stream()
+    public Optional<Replica> findReplicaAheadOfLeader() {
+        Optional<Replica> leaderReplica = replicaOn(now.leader());
+        return leaderReplica.flatMap(l -> now.replicas().stream()
                 .filter(c -> c.lastSequence() > l.lastSequence())
                 .filter(c -> members.stream().anyMatch(m -> m.is(c.server())))
-                .max(Comparator.comparing(Copy::lastSequence)
+                .max(Comparator.comparing(Replica::lastSequence)
                         .thenComparing(c -> c.server().text(), Comparator.reverseOrder())));
     }
 
     /** Returns the only replica with messages of a memory stream. They are lost when its server stops or restarts. */
-    public Optional<Copy> onlyInMemory() {
-        List<Copy> nonEmpty =
-                now.copies().stream().filter(c -> c.messages() > 0).toList();
+    public Optional<Replica> findSoleMemoryReplica() {
+        List<Replica> nonEmpty =
+                now.replicas().stream().filter(c -> c.messages() > 0).toList();
         return config.isMemoryStorage() && nonEmpty.size() == 1 ? Optional.of(nonEmpty.get(0)) : Optional.empty();
     }
 
     /** Describes the messages that the stream has lost since an earlier observation; empty if it has lost none. */
     public Optional<String> describeLossSince(StreamState before) {
-        Copy earlier = before.authoritativeReplica().orElse(null);
-        Copy current = authoritativeReplica().orElse(null);
+        Replica earlier = before.authoritativeReplica().orElse(null);
+        Replica current = authoritativeReplica().orElse(null);
         if (earlier == null) {
             return Optional.empty();
         }
@@ -91,30 +91,30 @@ public record StreamState(
     }
 
     /** Returns the leader's replica; without a leader, the replica with the highest last sequence. */
-    private Optional<Copy> authoritativeReplica() {
-        return now.copies().stream()
-                .max(Comparator.comparing((Copy c) -> c.server().equals(now.leader()))
-                        .thenComparing(Copy::lastSequence)
-                        .thenComparing(Copy::messages)
+    private Optional<Replica> authoritativeReplica() {
+        return now.replicas().stream()
+                .max(Comparator.comparing((Replica c) -> c.server().equals(now.leader()))
+                        .thenComparing(Replica::lastSequence)
+                        .thenComparing(Replica::messages)
                         .thenComparing(c -> c.server().text()));
     }
 
     /** Returns the size of the largest replica. */
     public long bytes() {
-        return most(Copy::bytes);
+        return maxOverReplicas(Replica::bytes);
     }
 
     /** Returns the maximum of a value over all replicas; 0 if there are none. */
-    public long most(ToLongFunction<Copy> value) {
-        return now.copies().stream().mapToLong(value).reduce(0, Math::max);
+    public long maxOverReplicas(ToLongFunction<Replica> value) {
+        return now.replicas().stream().mapToLong(value).reduce(0, Math::max);
     }
 
-    public boolean on(ServerName server) {
+    public boolean hasMember(ServerName server) {
         return members.stream().anyMatch(m -> m.is(server));
     }
 
-    public Optional<Copy> copy(@Nullable ServerName server) {
-        return now.copies().stream().filter(c -> c.server().equals(server)).findFirst();
+    public Optional<Replica> replicaOn(@Nullable ServerName server) {
+        return now.replicas().stream().filter(c -> c.server().equals(server)).findFirst();
     }
 
     /**
@@ -122,20 +122,23 @@ public record StreamState(
      *
      * @param listed whether the meta leader lists the stream; null if unknown, as without credentials for the account
      * @param leader the server that claims to be the leader; null if none does, or more than one
-     * @param copies the replicas on the servers that responded
-     * @param refused why servers do not serve the stream although they have it; null if they serve it
+     * @param replicas the replicas on the servers that responded
+     * @param offlineReason why servers do not serve the stream although they have it; null if they serve it
      * @param origins the streams that it mirrors or sources, as its leader sees them
-     * @param changing what a membership change is waiting for (from 2.15 on); null if none is in progress
+     * @param pendingChange what a membership change is waiting for (from 2.15 on); null if none is in progress
      */
     public record Now(
             @JsonProperty("listed") @Nullable Boolean listed,
             @JsonProperty("leader") @Nullable ServerName leader,
-            @JsonProperty("copies") List<Copy> copies,
-            @JsonProperty("refused") @Nullable String refused,
-            @JsonProperty("origins") @Key(optional = true) List<Origin> origins,
-            @JsonProperty("changing") @Nullable String changing) {
+            @JsonProperty("copies") List<Replica> replicas,
+            @JsonProperty("refused") @Nullable String offlineReason,
+
+            @JsonProperty("origins") @Stored(optional = true)
+            List<Origin> origins,
+
+            @JsonProperty("changing") @Nullable String pendingChange) {
         public Now {
-            copies = copies.stream()
+            replicas = replicas.stream()
                     .sorted(Comparator.comparing(replica -> replica.server().text()))
                     .toList();
             origins =
@@ -143,7 +146,7 @@ public record StreamState(
         }
 
         /** Creates the state of a stream that is listed and served, and has no origins. */
-        public Now(@Nullable ServerName leader, List<Copy> copies) {
+        public Now(@Nullable ServerName leader, List<Replica> copies) {
             this(true, leader, copies, null, List.of());
         }
 
@@ -151,7 +154,7 @@ public record StreamState(
         public Now(
                 @Nullable Boolean listed,
                 @Nullable ServerName leader,
-                List<Copy> copies,
+                List<Replica> copies,
                 @Nullable String refused,
                 List<Origin> origins) {
             this(listed, leader, copies, refused, origins, null);
@@ -162,13 +165,13 @@ public record StreamState(
      * A stream that another stream mirrors or sources.
      *
      * @param lag the number of its messages that were not copied at the last contact
-     * @param heard the time since the last contact; null if the present leader never had any
+     * @param sinceContact the time since the last contact; null if the present leader never had any
      * @param error the error of the last attempt to copy, or null
      */
     public record Origin(
             @JsonProperty("name") String name,
             @JsonProperty("lag") long lag,
-            @JsonProperty("heard_ns") @Nullable Duration heard,
+            @JsonProperty("heard_ns") @Nullable Duration sinceContact,
             @JsonProperty("error") @Nullable String error) {
         /** A leader hears from an origin every few seconds, and reconnects by itself after 10 s without contact. */
         private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(15);
@@ -178,7 +181,7 @@ public record StreamState(
 
         /** Returns whether the stream has lost contact with this origin. */
         public boolean isDisconnected() {
-            return heard == null || heard.compareTo(CONTACT_TIMEOUT) > 0;
+            return sinceContact == null || sinceContact.compareTo(CONTACT_TIMEOUT) > 0;
         }
 
         /** Returns whether the lag is larger than ordinary load explains. */
@@ -188,18 +191,19 @@ public record StreamState(
 
         /** Describes the problem, from the point of view of the stream that copies from this origin. */
         public String describe() {
-            String answer = error == null ? "" : " Its answer was: " + Messages.of(error) + ".";
+            String answer = error == null ? "" : " Its answer was: " + Messages.quote(error) + ".";
             if (!isDisconnected()) {
-                return Messages.text("The stream `%s` has %s messages that were not copied yet.%s", name, lag, answer);
+                return Messages.format(
+                        "The stream `%s` has %s messages that were not copied yet.%s", name, lag, answer);
             }
-            String since = heard == null ? "yet" : "for " + heard.toSeconds() + " s";
-            return Messages.text(
+            String since = sinceContact == null ? "yet" : "for " + sinceContact.toSeconds() + " s";
+            return Messages.format(
                     "The stream copies from `%s`, but its leader has not heard of it %s.%s", name, since, answer);
         }
     }
 
     /** One server's replica of a stream, as that server reports it. */
-    public record Copy(
+    public record Replica(
             @JsonProperty("server") ServerName server,
             @JsonProperty("messages") long messages,
             @JsonProperty("bytes") long bytes,

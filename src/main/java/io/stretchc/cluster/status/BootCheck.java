@@ -4,9 +4,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class BootCheck {
                 .or(this::waitIfSurveyIncomplete)
                 .or(() -> inAnyPartition(this::startIfSiteKeptRunning))
                 .or(() -> inAnyPartition(this::startIfLeaderConfirms))
-                .orElseGet(() -> new Decision(Outcome.WAIT, Messages.text("""
+                .orElseGet(() -> new Decision(Outcome.WAIT, Messages.format("""
                         Its site may have been declared lost: no member that outlasted it is reachable in its site, and
                         no meta leader rules out a failover.""")));
     }
@@ -103,10 +103,10 @@ public final class BootCheck {
     private Optional<Decision> fenceIfRemoved(Partition partition) {
         return partition
                 .metaLeader()
-                .filter(leader -> !partition.snapshot().meta().counts(candidate.name()))
+                .filter(leader -> !partition.snapshot().meta().hasMember(candidate.name()))
                 .map(leader -> new Decision(
                         Outcome.FENCED,
-                        Messages.text(
+                        Messages.format(
                                 "It was removed from the cluster: the meta leader `%s` does not list it as a member.",
                                 leader)));
     }
@@ -118,7 +118,7 @@ public final class BootCheck {
                 .findFirst()
                 .map(s -> new Decision(
                         Outcome.FENCED,
-                        Messages.text(
+                        Messages.format(
                                 "Its site was declared lost while it was down: a stand-in is running for `%s`.",
                                 s.name())));
     }
@@ -139,11 +139,11 @@ public final class BootCheck {
         return survey.unqueried().stream()
                 .findFirst()
                 .flatMap(s -> waitBecause(
-                        Messages.text("`%s` is running, but could not be queried. %s", s.name(), s.reason())));
+                        Messages.format("`%s` is running, but could not be queried. %s", s.name(), s.reason())));
     }
 
     private Optional<Decision> startIfSiteKeptRunning(Partition partition) {
-        if (!partition.snapshot().meta().counts(candidate.name())) {
+        if (!partition.snapshot().meta().hasMember(candidate.name())) {
             return Optional.empty();
         }
         return partition.servers().stream()
@@ -152,7 +152,7 @@ public final class BootCheck {
                 .findFirst()
                 .map(s -> new Decision(
                         Outcome.START,
-                        Messages.text("It is still a member, and `%s` kept running while it was down.", s.name())));
+                        Messages.format("It is still a member, and `%s` kept running while it was down.", s.name())));
     }
 
     /** A standby server runs among the survivors: in any site but the one whose name it has. */
@@ -167,7 +167,7 @@ public final class BootCheck {
                 .filter(leader -> !isFailoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
                 .map(leader -> new Decision(
                         Outcome.START,
-                        Messages.text("The meta leader `%s` has a quorum and lists it as a member.", leader)));
+                        Messages.format("The meta leader `%s` has a quorum and lists it as a member.", leader)));
     }
 
     /** An arbiter that started meanwhile, or a removed peer of the same site, is the beginning of a failover. */
@@ -179,7 +179,7 @@ public final class BootCheck {
         Stream<ServerModel> voters =
                 ReplacementResolver.of(survey.topology(), snapshot).topology().backbone().voters().stream();
         return partition.servers().stream().anyMatch(s -> standbys.isArbiter(s) && !outlastedCandidate(s))
-                || voters.anyMatch(s -> inSameSite(s.name()) && !snapshot.meta().counts(s.name()));
+                || voters.anyMatch(s -> inSameSite(s.name()) && !snapshot.meta().hasMember(s.name()));
     }
 
     /** A quorum within the candidate's own site says nothing about what the members beyond a partition have done. */
@@ -187,13 +187,13 @@ public final class BootCheck {
         MetaGroup meta = partition.snapshot().meta();
         boolean isOtherSiteReachable = partition.servers().stream()
                 .map(ServerState::name)
-                .anyMatch(name -> meta.counts(name) && siteOf(name).isPresent() && !inSameSite(name));
+                .anyMatch(name -> meta.hasMember(name) && siteOf(name).isPresent() && !inSameSite(name));
         List<ServerName> sameSite = standbys.cluster()
                 .all()
                 .map(ServerModel::name)
                 .filter(this::inSameSite)
                 .toList();
-        return !isOtherSiteReachable && !meta.members().stream().allMatch(m -> m.on(sameSite));
+        return !isOtherSiteReachable && !meta.members().stream().allMatch(m -> m.isAnyOf(sameSite));
     }
 
     private boolean outlastedCandidate(ServerState server) {
@@ -206,7 +206,7 @@ public final class BootCheck {
     }
 
     private Optional<SiteName> siteOf(ServerName name) {
-        return standbys.findRegular(name).map(ServerModel::home);
+        return standbys.findRegular(name).map(ServerModel::declaredSite);
     }
 
     private static Optional<Decision> waitBecause(String reason) {

@@ -1,9 +1,9 @@
 package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.Census;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +19,8 @@ public final class CensusText {
     private CensusText() {}
 
     /** Describes servers that were only partially observed, with the usual cause. */
-    public static String unheard(List<ServerName> servers) {
-        return Messages.all(servers) + (servers.size() == 1 ? " runs, but has" : " run, but have")
+    public static String describePartiallyObserved(List<ServerName> servers) {
+        return Messages.quoteAll(servers) + (servers.size() == 1 ? " runs, but has" : " run, but have")
                 + " not told everything: most often, the link from here is slow or busy.";
     }
 
@@ -30,31 +30,31 @@ public final class CensusText {
     }
 
     /** Returns the sentences, the most urgent first. */
-    public static List<String> of(Census census) {
+    public static List<String> describe(Census census) {
         var sentences = new ArrayList<String>();
-        if (census.twoClusters()) {
-            sentences.add(census.otherClusters());
+        if (census.hasForeignClusters()) {
+            sentences.add(census.describeForeignClusters());
         }
-        addIfAny(sentences, census.doubles(), DUPLICATES);
-        addIfAny(sentences, census.cutOff(), PARTITIONED);
-        addIfAny(sentences, census.strangers(), UNDECLARED);
+        addIfAny(sentences, census.duplicates(), DUPLICATES);
+        addIfAny(sentences, census.partitioned(), PARTITIONED);
+        addIfAny(sentences, census.undeclared(), UNDECLARED);
         addIfAny(sentences, census.missing(), MISSING);
-        if (census.twoLeaders()) {
-            addIfAny(sentences, census.claims(), CLAIMS);
+        if (census.hasSeveralMetaLeaders()) {
+            addIfAny(sentences, census.metaLeaderClaims(), CLAIMS);
         }
-        ServerVersion unsupported = census.tooOld();
+        ServerVersion unsupported = census.unsupportedVersion();
         if (unsupported != null) {
             sentences.add(describeUnsupportedVersion(unsupported));
         }
-        if (census.mixedVersions()) {
-            sentences.add("The servers run different versions: " + Messages.all(census.versions()) + ".");
+        if (census.hasMixedVersions()) {
+            sentences.add("The servers run different versions: " + Messages.quoteAll(census.versions()) + ".");
         }
         return sentences;
     }
 
     private static void addIfAny(List<String> sentences, List<?> names, String text) {
         if (!names.isEmpty()) {
-            sentences.add(text + Messages.all(names) + ".");
+            sentences.add(text + Messages.quoteAll(names) + ".");
         }
     }
 }

@@ -8,9 +8,9 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,25 +29,25 @@ public record CheckContext(
         Census census,
         @Nullable ClusterSnapshot previous,
         @Nullable ClusterSnapshot baseline,
-        Configurations configurations,
+        ConfigComparison configurations,
         MembershipView membership,
-        Declared declared) {
+        DeclaredStreamIndex declared) {
     /** Derives the census, the membership and the declared streams. */
     public CheckContext(
             ResolvedTopology topology,
             ClusterSnapshot snapshot,
             @Nullable ClusterSnapshot previous,
             @Nullable ClusterSnapshot baseline,
-            Configurations configurations) {
+            ConfigComparison configurations) {
         this(
                 topology,
                 snapshot.naming(topology.everyName()),
-                Census.of(snapshot, Census.Roll.of(topology)),
+                Census.of(snapshot, Census.ExpectedServers.of(topology)),
                 previous,
                 baseline,
                 configurations,
                 new MembershipView(topology.backbone(), snapshot.naming(topology.everyName())),
-                new Declared(topology));
+                new DeclaredStreamIndex(topology));
     }
 
     ClusterModel cluster() {
@@ -63,7 +63,7 @@ public record CheckContext(
     boolean isIdle(StreamState stream) {
         return Stream.of(Optional.ofNullable(previous), Optional.ofNullable(baseline))
                 .flatMap(s -> s.flatMap(o -> o.stream(stream.account(), stream.name())).stream())
-                .anyMatch(other -> other.now().copies().equals(stream.now().copies()));
+                .anyMatch(other -> other.now().replicas().equals(stream.now().replicas()));
     }
 
     /** Returns whether any running server was only partially observed. */
@@ -73,20 +73,20 @@ public record CheckContext(
 
     /** Returns the beginning of a sentence about what is uncertain because of partially observed servers. */
     String uncertaintyPrefix() {
-        return "Not certain, since " + Messages.all(membership.partiallyObserved()) + " did not tell everything: ";
+        return "Not certain, since " + Messages.quoteAll(membership.partiallyObserved()) + " did not tell everything: ";
     }
 
     /**
      * Returns the site that a reachable server belongs to. For a stand-in, that is the site of the server it replaces.
      */
     Optional<SiteName> homeSiteOf(ServerName server) {
-        return membership.server(server).flatMap(membership::model).map(ServerModel::home);
+        return membership.server(server).flatMap(membership::declarationOf).map(ServerModel::declaredSite);
     }
 
     /** Returns the sorted names of members, without those whose name is unknown. */
     List<ServerName> namesOf(List<Member> members) {
         return members.stream()
-                .flatMap(m -> membership.name(m).stream())
+                .flatMap(m -> membership.nameOf(m).stream())
                 .sorted()
                 .toList();
     }
@@ -96,11 +96,11 @@ public record CheckContext(
     }
 
     static String subject(String account, String stream) {
-        return "stream " + Messages.plain(account) + "/" + Messages.plain(stream);
+        return "stream " + Messages.sanitize(account) + "/" + Messages.sanitize(stream);
     }
 
     static String subject(StreamState stream, ConsumerState consumer) {
-        return "consumer " + Messages.plain(stream.account()) + "/" + Messages.plain(stream.name()) + "/"
-                + Messages.plain(consumer.name());
+        return "consumer " + Messages.sanitize(stream.account()) + "/" + Messages.sanitize(stream.name()) + "/"
+                + Messages.sanitize(consumer.name());
     }
 }

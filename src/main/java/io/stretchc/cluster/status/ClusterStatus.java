@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param servers the declared servers, then others that responded, each sorted by name
  * @param streams the number of observed streams
  * @param undeclaredStreams how many of them the topology does not declare
- * @param troubles the problems of streams, the most severe first
- * @param faults the problems of servers and of the meta group, the most severe first
+ * @param streamProblems the problems of streams, the most severe first
+ * @param clusterProblems the problems of servers and of the meta group, the most severe first
  * @param warnings sentences about observation gaps, and about problems that the tables do not show
- * @param next the remedies, in the order in which to consider them
+ * @param nextSteps the remedies, in the order in which to consider them
  * @param splitBrain null unless partitions have diverged; everything else then describes one side
  */
 public record ClusterStatus(
@@ -26,8 +26,8 @@ public record ClusterStatus(
         @JsonProperty("servers") List<ServerStatus> servers,
         @JsonProperty("streams") int streams,
         @JsonProperty("undeclared_streams") int undeclaredStreams,
-        @JsonProperty("troubles") List<Problem> troubles,
-        @JsonProperty("faults") List<Problem> faults,
+        @JsonProperty("troubles") List<Problem> streamProblems,
+        @JsonProperty("faults") List<Problem> clusterProblems,
         @JsonProperty("warnings") List<String> warnings,
-        @JsonProperty("next") List<NextStep> next,
+        @JsonProperty("next") List<NextStep> nextSteps,
         @JsonProperty("split_brain") @Nullable SplitBrain splitBrain) {}

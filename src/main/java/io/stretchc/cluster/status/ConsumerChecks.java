@@ -13,7 +13,7 @@ import static io.stretchc.cluster.status.ProblemKind.CONSUMER_UNAVAILABLE;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,9 +31,9 @@ final class ConsumerChecks {
     static void checkConsumers(CheckContext context, StreamState stream, FindingCollector findings) {
         boolean streamHasLeader = stream.now().leader() != null;
         List<ConsumerState> durables =
-                stream.consumers().stream().filter(ConsumerState::counts).toList();
+                stream.consumers().stream().filter(ConsumerState::mayBeDurable).toList();
         List<ConsumerState> withoutQuorum = durables.stream()
-                .filter(c -> c.now() == null && c.away(context.membership()::isAlive))
+                .filter(c -> c.now() == null && c.hasLostQuorum(context.membership()::isAlive))
                 .toList();
         if (!withoutQuorum.isEmpty()) {
             reportWithoutQuorum(context, stream, withoutQuorum, findings);
@@ -48,7 +48,7 @@ final class ConsumerChecks {
     private static void reportWithoutQuorum(
             CheckContext context, StreamState stream, List<ConsumerState> consumers, FindingCollector findings) {
         List<Member> unreachable = consumers.stream()
-                .flatMap(c -> (c.unseen() ? stream.members() : c.members()).stream())
+                .flatMap(c -> (c.isListedOnly() ? stream.members() : c.members()).stream())
                 .filter(m -> !context.membership().isAlive(m))
                 .distinct()
                 .toList();
@@ -67,7 +67,7 @@ final class ConsumerChecks {
 
     private static void checkConsumer(
             CheckContext context, StreamState stream, ConsumerState consumer, FindingCollector findings) {
-        String name = Messages.of(consumer.name());
+        String name = Messages.quote(consumer.name());
         List<Member> members = consumer.members();
         ConsumerState.Now position = consumer.now();
         if (position == null) {
@@ -120,8 +120,8 @@ final class ConsumerChecks {
             ConsumerState consumer,
             ConsumerState.Now position,
             FindingCollector findings) {
-        String name = Messages.of(consumer.name());
-        long streamEnd = stream.most(StreamState.Copy::lastSequence);
+        String name = Messages.quote(consumer.name());
+        long streamEnd = stream.maxOverReplicas(StreamState.Replica::lastSequence);
         long consumerEnd = Math.max(position.ackFloor(), position.delivered());
         if (position.ackFloor() > position.delivered()) {
             findings.addConsumerProblem(IV210, stream, consumer, """
@@ -150,12 +150,12 @@ final class ConsumerChecks {
      */
     private static void checkUnreadMessagesRemoved(
             StreamState stream, ConsumerState consumer, ConsumerState.Now position, FindingCollector findings) {
-        long first = stream.copy(position.leader())
-                .map(StreamState.Copy::firstSequence)
+        long first = stream.replicaOn(position.leader())
+                .map(StreamState.Replica::firstSequence)
                 .orElse(0L);
         long next = position.delivered() + 1;
         if (consumer.durable()
-                && position.deliveredConsumer() > 0
+                && position.deliveredConsumerSequence() > 0
                 && next < first
                 && stream.config().hasLimitsRetention()
                 && !consumer.parsedConfig().isFiltered()) {

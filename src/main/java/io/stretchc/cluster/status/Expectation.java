@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 @SuppressWarnings("ImmutableEnumChecker") // the sets are never changed
 public enum Expectation {
     /** Every server runs, and streams and leaders are where the topology prefers them. */
-    HOME(Invariant::isEstablishedByPlans),
+    FULLY_CONVERGED(Invariant::isEstablishedByPlans),
     /** Every server runs the new version. Streams and tags are unchanged, so a drained site stays drained. */
     UPGRADED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210, IV212)::contains),
     /**
@@ -37,9 +37,9 @@ public enum Expectation {
     /** A site is permanently lost, and its peers are removed. */
     SITE_REMOVED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
     /** A site is permanently lost, and stand-ins are members under its names until it is rebuilt. */
-    SITE_STOOD_IN_FOR(EnumSet.of(IV101, IV103, IV104, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
+    SITE_ON_STAND_INS(EnumSet.of(IV101, IV103, IV104, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
     /** A site is temporarily down: its servers are still members, and its replicas are missing. */
-    SITE_AWAY(EnumSet.of(IV101, IV206)::contains),
+    SITE_UNAVAILABLE(EnumSet.of(IV101, IV206)::contains),
     /** Servers are unreachable, and streams are re-replicated elsewhere, with temporary tags or fallback placements. */
     FALLEN_BACK(EnumSet.of(IV101, IV104, IV105, IV202, IV204, IV206, IV209, IV210)::contains);
 
@@ -50,8 +50,8 @@ public enum Expectation {
     }
 
     /** Describes each violation of the expected invariants in a sentence. */
-    public List<String> broken(CheckContext context) {
-        return Invariants.judge(context).stream()
+    public List<String> describeViolations(CheckContext context) {
+        return HealthChecks.evaluateInvariants(context).stream()
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
                 .map(f -> f.invariant() + " " + f.invariant().title() + ": " + f.subject() + ": " + f.evidence())

@@ -5,8 +5,8 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects what the checks report. Most methods record a defect twice: as a {@link Problem} for {@code status}, and as
  * a {@link Finding} for {@code verify}. A null invariant makes it a warning, which has no finding. Messages are format
- * strings of {@link Messages#text}.
+ * strings of {@link Messages#format}.
  */
 record FindingCollector(CheckContext context, List<Finding> findings, List<Problem> problems) {
     static final String META_GROUP = "meta group";
@@ -26,10 +26,10 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
         this(context, new ArrayList<>(), new ArrayList<>());
     }
 
-    /** Formats like {@link Messages#text}, and writes a list of {@link Member}s as their sorted names. */
+    /** Formats like {@link Messages#format}, and writes a list of {@link Member}s as their sorted names. */
     @FormatMethod
     static String text(@FormatString String text, @Nullable Object... values) {
-        return Messages.text(
+        return Messages.format(
                 text,
                 Arrays.stream(values).map(FindingCollector::withMemberNames).toArray());
     }
@@ -76,7 +76,7 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
     void addProblemOfServers(
             @Nullable Invariant invariant, ProblemKind kind, Collection<ServerName> servers, String text) {
         if (!servers.isEmpty()) {
-            addClusterProblem(invariant, kind, SERVERS, servers, "%s %s.", Messages.joined(text), servers);
+            addClusterProblem(invariant, kind, SERVERS, servers, "%s %s.", Messages.joinLines(text), servers);
         }
     }
 
@@ -110,7 +110,7 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
             String sentence) {
         problems.add(new Problem(account, stream, kind, sentence, servers));
         if (invariant != null) {
-            Verdict verdict = kind.unclear() ? Verdict.UNKNOWN : Verdict.BROKEN;
+            Verdict verdict = kind.isInconclusive() ? Verdict.UNKNOWN : Verdict.BROKEN;
             findings.add(new Finding(invariant, CheckContext.subject(account, stream), verdict, sentence));
         }
     }

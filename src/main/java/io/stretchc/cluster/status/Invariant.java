@@ -66,8 +66,8 @@ public enum Invariant {
     }
 
     /** Returns the remedy for a violation: the last section of the invariant's page. */
-    public String wayOut() {
-        String page = PackagedText.of("codes/" + name() + ".md");
+    public String remedy() {
+        String page = PackagedText.read("codes/" + name() + ".md");
         return page.substring(page.indexOf(REMEDY_HEADING) + REMEDY_HEADING.length())
                 .strip()
                 .replace('\n', ' ');
@@ -88,7 +88,7 @@ public enum Invariant {
     }
 
     /** Returns whether a healthy cluster can violate the invariant briefly, so that observing again is worthwhile. */
-    public boolean moving() {
+    public boolean canBeTransient() {
         return switch (this) {
             case IV101, IV103, IV203, IV204, IV209, IV210, IV211, IV303, IV402, IV404 -> true;
             default -> false;

@@ -13,10 +13,10 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class LinkChecks {
     private static SortedMap<ServerName, Links> linksByServer(CheckContext context) {
         var linksByServer = new TreeMap<ServerName, Links>();
         context.membership()
-                .answering()
+                .responding()
                 .forEach(s -> Optional.ofNullable(s.now().links()).ifPresent(l -> linksByServer.put(s.name(), l)));
         return linksByServer;
     }
@@ -68,7 +68,7 @@ final class LinkChecks {
             }
         }
         if (!missingRoutes.isEmpty()) {
-            List<SiteName> sites = context.cluster().sites(servers);
+            List<SiteName> sites = context.cluster().sitesOf(servers);
             findings.addClusterProblem(
                     IV402,
                     ROUTE_MISSING,
@@ -103,13 +103,13 @@ final class LinkChecks {
                         .server(name)
                         .filter(ServerState::hasGatewayListener)
                         .isEmpty());
-        for (GatewaySpec.Remote remote : gateway.others(context.cluster().name())) {
+        for (GatewaySpec.Remote remote : gateway.remotesExcept(context.cluster().name())) {
             List<ServerName> disconnected = linksByServer.entrySet().stream()
                     .filter(entry -> !entry.getValue().gateways().contains(remote.name()))
                     .map(Map.Entry::getKey)
                     .toList();
             String text =
-                    "These servers have no gateway connection to the cluster " + Messages.of(remote.name()) + ": ";
+                    "These servers have no gateway connection to the cluster " + Messages.quote(remote.name()) + ": ";
             findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
     }
@@ -132,7 +132,7 @@ final class LinkChecks {
                     .map(ServerModel::name)
                     .filter(n -> !leaf.remotes().isEmpty() && !connected.contains(n.text()))
                     .toList();
-            String text = "These servers of the leaf cluster " + Messages.of(leaf.name()) + " are not connected: ";
+            String text = "These servers of the leaf cluster " + Messages.quote(leaf.name()) + " are not connected: ";
             findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
     }

@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +23,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         var slowServers = new ArrayList<>(inputs.membership().partiallyObserved());
         slowServers.removeAll(inputs.serversWith(ProblemKind.ROUTE_MISSING));
         if (!slowServers.isEmpty()) {
-            addCheckAgainStep(CensusText.unheard(slowServers)
+            addCheckAgainStep(CensusText.describePartiallyObserved(slowServers)
                     + " Change nothing on this ground. Look again, best on a machine near the servers:");
         }
         addDataProtectionSteps();
@@ -32,7 +32,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         }
         List<ServerName> unreachable = inputs.membership().unreachable();
         if (inputs.meta().rescue() && !unreachable.isEmpty()) {
-            addManualStep("Do not start " + Messages.all(unreachable)
+            addManualStep("Do not start " + Messages.quoteAll(unreachable)
                     + " yet: a rescue runs, for 5 minutes at most, and meanwhile each half of the cluster could elect a"
                     + " leader of its own. `stretchc apply` starts servers when it is safe.");
         }
@@ -55,16 +55,16 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
      */
     private void addDataProtectionSteps() {
         for (Problem problem : inputs.problems()) {
-            if (problem.reason() == ProblemKind.LEADER_BEHIND) {
-                addManualStep("Only " + Messages.of(problem.servers().get(1)) + " has all messages of "
-                        + Messages.of(problem.stream()) + ". Do not stop or restart it, and stop the writers.");
-            } else if (problem.reason() == ProblemKind.MESSAGES_LOST) {
-                addManualStep("Acknowledged messages of " + Messages.of(problem.stream())
+            if (problem.kind() == ProblemKind.LEADER_BEHIND) {
+                addManualStep("Only " + Messages.quote(problem.servers().get(1)) + " has all messages of "
+                        + Messages.quote(problem.stream()) + ". Do not stop or restart it, and stop the writers.");
+            } else if (problem.kind() == ProblemKind.MESSAGES_LOST) {
+                addManualStep("Acknowledged messages of " + Messages.quote(problem.stream())
                         + " may be lost. Save the store of every server that ever had a copy before you start, stop or"
                         + " empty it.");
-            } else if (problem.reason() == ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE) {
-                addManualStep("Copy the store of " + Messages.all(problem.servers())
-                        + " before you start it: the copies of " + Messages.of(problem.stream())
+            } else if (problem.kind() == ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE) {
+                addManualStep("Copy the store of " + Messages.quoteAll(problem.servers())
+                        + " before you start it: the copies of " + Messages.quote(problem.stream())
                         + " that answer are empty, and can overwrite what it has.");
             }
         }
@@ -79,7 +79,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         if (inputs.hasProblem(ProblemKind.CERTIFICATE_EXPIRY_WARNING)) {
             addRemedy(Invariant.IV403);
         }
-        Invariants.judge(inputs.context()).stream()
+        HealthChecks.evaluateInvariants(inputs.context()).stream()
                 .filter(f -> f.verdict() == Verdict.BROKEN)
                 .map(Finding::invariant)
                 .distinct()
@@ -114,7 +114,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
 
     /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */
     private void addRemedy(Invariant invariant) {
-        String text = invariant.wayOut().replace("TOPOLOGY", commandSuffix);
+        String text = invariant.remedy().replace("TOPOLOGY", commandSuffix);
         if (steps.stream().noneMatch(step -> step.text().endsWith(text))) {
             addManualStep(text);
         }

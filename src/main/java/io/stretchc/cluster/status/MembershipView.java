@@ -37,9 +37,9 @@ public final class MembershipView {
     public MembershipView(ClusterModel cluster, ClusterSnapshot snapshot) {
         this.cluster = cluster;
         this.meta = snapshot.meta();
-        String name = cluster.lone() ? snapshot.cluster() : cluster.name();
+        String name = cluster.isStandalone() ? snapshot.cluster() : cluster.name();
         snapshot.servers().stream()
-                .filter(s -> s.cluster().equals(name) && !s.greetedOnly())
+                .filter(s -> s.cluster().equals(name) && !s.isGreetingOnly())
                 .forEach(s -> respondingByPeer.putIfAbsent(s.peer(), s));
         snapshot.partners().forEach(s -> partners.putIfAbsent(s.peer(), s));
         partiallyObserved = snapshot.unheard();
@@ -50,14 +50,14 @@ public final class MembershipView {
     }
 
     /** Returns the servers of this cluster that responded, sorted by name. */
-    public List<ServerState> answering() {
+    public List<ServerState> responding() {
         return respondingByPeer.values().stream()
                 .sorted(Comparator.comparing(ServerState::name))
                 .toList();
     }
 
     List<ServerName> respondingNames(Predicate<ServerState> filter) {
-        return answering().stream().filter(filter).map(ServerState::name).toList();
+        return responding().stream().filter(filter).map(ServerState::name).toList();
     }
 
     /** Returns the responding servers of connected clusters that vote in the same meta group. */
@@ -91,12 +91,12 @@ public final class MembershipView {
     }
 
     /** Returns whether a member is neither alive nor partially observed. */
-    public boolean silent(Member member) {
-        return !isAlive(member) && !member.on(partiallyObserved);
+    public boolean isUnreachable(Member member) {
+        return !isAlive(member) && !member.isAnyOf(partiallyObserved);
     }
 
     /** Returns whether a member is alive and keeps up with its leader. */
-    public boolean works(Member member) {
+    public boolean isCurrent(Member member) {
         return isAlive(member) && member.keepsUp();
     }
 
@@ -107,7 +107,7 @@ public final class MembershipView {
 
     /** Returns whether a member is stale: the topology does not declare it, or it was removed from the meta group. */
     public boolean isStale(Member member) {
-        return !isKnownPeer(member.peer()) || (meta.now().leader() != null && !meta.counts(member.peer()));
+        return !isKnownPeer(member.peer()) || (meta.now().leader() != null && !meta.hasMember(member.peer()));
     }
 
     /** Returns the declared servers that neither responded nor are known to run. */
@@ -148,7 +148,7 @@ public final class MembershipView {
     }
 
     /** Returns a member's name, from the topology if servers know only its peer id. */
-    public Optional<ServerName> name(Member member) {
+    public Optional<ServerName> nameOf(Member member) {
         return Optional.ofNullable(member.name())
                 .or(() -> Optional.ofNullable(declared.get(member.peer())).map(ServerModel::name));
     }
@@ -162,16 +162,16 @@ public final class MembershipView {
      * Returns the declaration of a running server. A stand-in has the name of the server that it replaces; only its
      * tags distinguish the two.
      */
-    public Optional<ServerModel> model(ServerState server) {
+    public Optional<ServerModel> declarationOf(ServerState server) {
         ServerModel regular = declared.get(server.peer());
         ServerModel standIn = standIns.get(server.peer());
-        boolean standsIn = regular != null && standIn != null && standIn.standsIn(server.tags(), regular);
+        boolean standsIn = regular != null && standIn != null && standIn.isRunningAsStandIn(server.tags(), regular);
         return Optional.ofNullable(regular == null || standsIn ? standIn : regular);
     }
 
     /** Returns whether a running server is declared, and its declaration matches the predicate. */
-    public boolean has(ServerState server, Predicate<ServerModel> kind) {
-        return model(server).filter(kind).isPresent();
+    public boolean isDeclaredAs(ServerState server, Predicate<ServerModel> kind) {
+        return declarationOf(server).filter(kind).isPresent();
     }
 
     /**
@@ -189,41 +189,43 @@ public final class MembershipView {
 
     private List<String> withoutUniqueTag(List<String> tags) {
         String unique = cluster.uniqueTag().prefix();
-        return Tag.folded(tags).stream().filter(t -> !Tag.isUnique(t, unique)).toList();
+        return Tag.normalizeAll(tags).stream()
+                .filter(t -> !Tag.isUnique(t, unique))
+                .toList();
     }
 
     /** Counts the reachable servers that match a stream's placement and are not members of it yet. */
     long countSpareServers(StreamState stream) {
-        return answering().stream()
+        return responding().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
-                .filter(s -> has(s, m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT))
-                .filter(s -> !stream.on(s.name()))
+                .filter(s -> isDeclaredAs(s, m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT))
+                .filter(s -> !stream.hasMember(s.name()))
                 .filter(s -> Tag.matches(s.tags(), stream.config().placementTags()))
                 .count();
     }
 
     /** Returns the arbiters, stand-ins and replacements that responded. */
     public List<ServerState> runningStandbys() {
-        return answering().stream()
-                .filter(s -> has(s, m -> m.role() != Role.SERVER))
+        return responding().stream()
+                .filter(s -> isDeclaredAs(s, m -> m.role() != Role.SERVER))
                 .toList();
     }
 
     /** Returns the declared tags that a server runs without. */
     public List<String> missingTags(ServerState server) {
-        return model(server).map(m -> minus(m.tags(), server.tags())).orElse(List.of());
+        return declarationOf(server).map(m -> minus(m.tags(), server.tags())).orElse(List.of());
     }
 
     /** Returns the tags that a server runs with although they are not declared. */
     public List<String> extraTags(ServerState server) {
-        return model(server)
-                .filter(ServerModel::declared)
+        return declarationOf(server)
+                .filter(ServerModel::isDeclared)
                 .map(m -> minus(server.tags(), m.tags()))
                 .orElse(List.of());
     }
 
     private static List<String> minus(List<String> all, List<String> others) {
-        List<String> without = Tag.folded(others);
-        return Tag.folded(all).stream().filter(t -> !without.contains(t)).toList();
+        List<String> without = Tag.normalizeAll(others);
+        return Tag.normalizeAll(all).stream().filter(t -> !without.contains(t)).toList();
     }
 }

@@ -82,7 +82,7 @@ final class MetaChecks {
         MetaGroup meta = context.snapshot().meta();
         List<ServerName> voters = ServerModel.names(context.cluster().voters());
         List<ServerName> absent =
-                voters.stream().filter(n -> !meta.counts(n)).sorted().toList();
+                voters.stream().filter(n -> !meta.hasMember(n)).sorted().toList();
         List<Member> extra = meta.members().stream()
                 .filter(m -> voters.stream().noneMatch(m::is)
                         && !context.membership().isPartner(m))
@@ -130,14 +130,15 @@ final class MetaChecks {
         return context.membership().sharesMetaGroup()
                 && members.stream().noneMatch(context.membership()::isLagging)
                 && members.stream()
-                        .filter(context.membership()::silent)
+                        .filter(context.membership()::isUnreachable)
                         .allMatch(m -> context.topology().everyName().stream().noneMatch(m::is));
     }
 
     private static void checkMembersCurrent(CheckContext context, FindingCollector findings) {
         MetaGroup meta = context.snapshot().meta();
-        List<Member> unreachable =
-                meta.members().stream().filter(context.membership()::silent).toList();
+        List<Member> unreachable = meta.members().stream()
+                .filter(context.membership()::isUnreachable)
+                .toList();
         if (!unreachable.isEmpty()) {
             int remaining = meta.size() - unreachable.size();
             findings.addMetaGroupProblem(
@@ -168,7 +169,7 @@ final class MetaChecks {
     private static void checkQuorum(CheckContext context, FindingCollector findings) {
         var lowered = new ArrayList<ServerName>();
         String numbers = "";
-        for (ServerState server : context.membership().answering()) {
+        for (ServerState server : context.membership().responding()) {
             MetaView view = server.now().meta();
             if (view == null || view.clusterSize() <= 0) {
                 continue;

@@ -18,37 +18,37 @@ import org.jspecify.annotations.Nullable;
  * @param leader the one server that claims to be the leader. The view of followers is ignored: on 2.10 to 2.14 they
  *     name a dead leader for 20 s and more
  * @param size the number of members; 0 for a standalone server, which has no meta group
- * @param needed the present quorum; less than the majority while a rescue is active
- * @param natural the majority
- * @param live the number of members that are running, whatever the leader reports
- * @param margin the fault tolerance: how many more members may fail; also 0 without a quorum
+ * @param quorum the present quorum; less than the majority while a rescue is active
+ * @param majority the majority
+ * @param liveMembers the number of members that are running, whatever the leader reports
+ * @param faultTolerance the fault tolerance: how many more members may fail; also 0 without a quorum
  * @param rescue whether the quorum is lowered
  * @param isolated whether a quorum is running, but the leader reports too many of its members as offline
- * @param unknown members that the topology does not declare, by name or peer id
+ * @param undeclaredMembers members that the topology does not declare, by name or peer id
  * @param leftOut declared servers that respond but are not members
  * @param lagging members that respond but do not keep up with the leader
  */
 public record MetaStatus(
         @JsonProperty("leader") @Nullable ServerName leader,
         @JsonProperty("size") int size,
-        @JsonProperty("needed") int needed,
-        @JsonProperty("natural") int natural,
-        @JsonProperty("live") int live,
-        @JsonProperty("margin") int margin,
+        @JsonProperty("needed") int quorum,
+        @JsonProperty("natural") int majority,
+        @JsonProperty("live") int liveMembers,
+        @JsonProperty("margin") int faultTolerance,
         @JsonProperty("rescue") boolean rescue,
         @JsonProperty("isolated") boolean isolated,
-        @JsonProperty("unknown") List<String> unknown,
+        @JsonProperty("unknown") List<String> undeclaredMembers,
         @JsonProperty("left_out") List<ServerName> leftOut,
         @JsonProperty("behind") List<ServerName> lagging) {
     static MetaStatus of(CheckContext context, List<Problem> problems) {
         MetaGroup group = context.snapshot().meta();
         ServerName leader = group.now().leader();
         int majority = group.size() == 0 ? 0 : group.majority();
-        boolean rescue = context.membership().answering().stream()
+        boolean rescue = context.membership().responding().stream()
                 .anyMatch(s -> s.now().meta() != null && s.now().meta().rescue());
         int quorum = rescue ? context.snapshot().quorum() : majority;
         List<Member> running = group.members().stream()
-                .filter(m -> !context.membership().silent(m))
+                .filter(m -> !context.membership().isUnreachable(m))
                 .toList();
         int live = leader == null ? countVoters(context) : running.size();
         int faultTolerance = Math.max(0, live - quorum);
@@ -76,7 +76,7 @@ public record MetaStatus(
 
     private static List<ServerName> respondingWithProblem(
             CheckContext context, List<Problem> problems, ProblemKind kind) {
-        return Problem.servers(problems, kind).stream()
+        return Problem.affectedServers(problems, kind).stream()
                 .filter(n -> context.membership().server(n).isPresent())
                 .toList();
     }
@@ -88,7 +88,7 @@ public record MetaStatus(
     private static int countVoters(CheckContext context) {
         List<ServerName> declared = ServerModel.names(context.cluster().voters());
         SortedSet<ServerName> members = context.snapshot().metaMembers(declared).orElse(new TreeSet<>(declared));
-        List<ServerState> voting = context.membership().answering().stream()
+        List<ServerState> voting = context.membership().responding().stream()
                 .filter(MetaStatus::mayBeInMetaGroup)
                 .filter(s -> members.contains(s.name())
                         || Technique.ARBITER.worksOn(s.version())
@@ -97,8 +97,8 @@ public record MetaStatus(
         return context.membership().partners().size() + voting.size();
     }
 
-    public boolean quorate() {
-        return live >= needed && !isolated;
+    public boolean hasQuorum() {
+        return liveMembers >= quorum && !isolated;
     }
 
     private static boolean mayBeInMetaGroup(ServerState server) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record Partition(ClusterSnapshot snapshot) {
     /** The servers of this partition. The snapshot may also list servers that only accept connections. */
     public List<ServerState> servers() {
-        return snapshot.members().stream().filter(s -> !s.greetedOnly()).toList();
+        return snapshot.members().stream().filter(s -> !s.isGreetingOnly()).toList();
     }
 
     /** Returns whether the process with this server id is in this partition. */
@@ -50,14 +50,15 @@ public record Partition(ClusterSnapshot snapshot) {
     }
 
     boolean holdsReplicas(ServerState server) {
-        return snapshot.streams().stream().anyMatch(s -> s.copy(server.name()).isPresent());
+        return snapshot.streams().stream()
+                .anyMatch(s -> s.replicaOn(server.name()).isPresent());
     }
 
     private long countRunning(List<Member> members) {
         List<ServerName> running = snapshot.voters().stream()
-                .filter(s -> !s.greetedOnly() && s.jetstream() != ServerState.JetStream.DISABLED)
+                .filter(s -> !s.isGreetingOnly() && s.jetstream() != ServerState.JetStream.DISABLED)
                 .map(ServerState::name)
                 .toList();
-        return members.stream().filter(m -> m.on(running)).count();
+        return members.stream().filter(m -> m.isAnyOf(running)).count();
     }
 }

@@ -3,7 +3,7 @@ package io.stretchc.cluster.status;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -46,7 +46,7 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
         return lost.servers().stream()
                 .filter(s -> !standbys.isStandIn(s))
                 .anyMatch(s -> hasStandIn(survivor, s)
-                        || (!survivor.snapshot().meta().counts(s.name()) && lost.holdsReplicas(s)));
+                        || (!survivor.snapshot().meta().hasMember(s.name()) && lost.holdsReplicas(s)));
     }
 
     private boolean hasStandIn(Partition partition, ServerState original) {
@@ -63,7 +63,7 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
         var twice = new TreeSet<String>();
         for (Partition partition : partitions) {
             for (StreamState stream : partition.snapshot().streams()) {
-                String name = Messages.plain(stream.account()) + "/" + Messages.plain(stream.name());
+                String name = Messages.sanitize(stream.account()) + "/" + Messages.sanitize(stream.name());
                 if (partition.acceptsWrites(stream) && !writable.add(name)) {
                     twice.add(name);
                 }

@@ -17,7 +17,7 @@ import static io.stretchc.cluster.status.ProblemKind.WRONG_PLACEMENT;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -39,10 +39,11 @@ final class PlacementChecks {
      * Compares a stream with its declaration. An undeclared stream is compared with what a plan noted in its metadata.
      */
     static void checkConfiguration(CheckContext context, StreamState stream, FindingCollector findings) {
-        StreamSpec spec = context.declared().of(stream).orElse(null);
+        StreamSpec spec = context.declared().find(stream).orElse(null);
         StreamConfig actual = stream.config();
         if (spec == null) {
-            int originalReplicas = StreamHome.replicas(actual.json()).orElse(0);
+            int originalReplicas =
+                    OriginalPlacement.originalReplicas(actual.json()).orElse(0);
             if (originalReplicas > actual.replicas()) {
                 findings.addStreamProblem(
                         IV205, REPLICAS_MISSING, stream, List.of(), """
@@ -53,8 +54,8 @@ final class PlacementChecks {
         }
         var differences = new ArrayList<String>();
         addIfDifferent(differences, "replicas", List.of(actual.replicas()), List.of(spec.replicas()));
-        List<String> tags = Tag.folded(actual.placementTags());
-        List<String> wanted = context.declared().tags(spec);
+        List<String> tags = Tag.normalizeAll(actual.placementTags());
+        List<String> wanted = context.declared().placementTags(spec);
         Optional<Placement> fallback =
                 tags.equals(wanted) ? Optional.empty() : context.declared().findFallback(spec, tags);
         if (fallback.isPresent()) {
@@ -70,7 +71,7 @@ final class PlacementChecks {
                 differences,
                 "mirror",
                 actual.mirror().stream().toList(),
-                Declared.mirrorName(spec).stream().toList());
+                DeclaredStreamIndex.mirrorName(spec).stream().toList());
         if (!declaredConfig.subjects().isEmpty()) {
             addIfDifferent(differences, "subjects", sorted(actual.subjects()), sorted(declaredConfig.subjects()));
         }
@@ -97,11 +98,14 @@ final class PlacementChecks {
 
     /** Checks the replicas against the declared placement, if the stream is configured with another one. */
     private static void checkDeclaredPlacement(CheckContext context, StreamState stream, FindingCollector findings) {
-        List<String> wanted =
-                context.declared().of(stream).map(context.declared()::tags).orElse(List.of());
+        List<String> wanted = context.declared()
+                .find(stream)
+                .map(context.declared()::placementTags)
+                .orElse(List.of());
         List<Member> misplaced =
                 context.membership().filterByServer(stream.members(), s -> !Tag.matches(s.placementTags(), wanted));
-        if (!misplaced.isEmpty() && !wanted.equals(Tag.folded(stream.config().placementTags()))) {
+        if (!misplaced.isEmpty()
+                && !wanted.equals(Tag.normalizeAll(stream.config().placementTags()))) {
             findings.addConsequence(
                     IV207,
                     stream,
@@ -132,7 +136,7 @@ final class PlacementChecks {
                         stream.members(),
                         s -> !context.membership().extraTags(s).isEmpty()
                                 && Tag.matches(s.tags(), wanted)
-                                && context.membership().has(s, m -> !Tag.matches(m.tags(), wanted)));
+                                && context.membership().isDeclaredAs(s, m -> !Tag.matches(m.tags(), wanted)));
         if (!onTemporaryTags.isEmpty()) {
             findings.addStreamProblem(IV207, ON_TEMPORARY_TAGS, stream, onTemporaryTags, """
                     %s [has|have] a replica, but the topology does not give [it|them] all of the tags
@@ -142,15 +146,15 @@ final class PlacementChecks {
 
     /** Checks that no two replicas share a unique tag. A placement that names such a tag is exempt (2.9 to 2.15). */
     static void checkUniqueTags(CheckContext context, StreamState stream, FindingCollector findings) {
-        String prefix = Tag.fold(context.cluster().uniqueTag().prefix());
+        String prefix = Tag.normalize(context.cluster().uniqueTag().prefix());
         if (prefix.isEmpty()
                 || stream.config().placementTags().stream()
-                        .anyMatch(t -> Tag.fold(t).startsWith(prefix))) {
+                        .anyMatch(t -> Tag.normalize(t).startsWith(prefix))) {
             return;
         }
         var byTag = new TreeMap<String, List<Member>>();
         for (Member member : stream.members()) {
-            context.membership().server(member).map(s -> Tag.folded(s.tags())).orElse(List.of()).stream()
+            context.membership().server(member).map(s -> Tag.normalizeAll(s.tags())).orElse(List.of()).stream()
                     .filter(t -> t.startsWith(prefix))
                     .forEach(t ->
                             byTag.computeIfAbsent(t, k -> new ArrayList<>()).add(member));
@@ -166,7 +170,7 @@ final class PlacementChecks {
     /** Checks that the leader is in its preferred site, if a replica runs there. Elections ignore the preference. */
     static void checkLeaderSite(CheckContext context, StreamState stream, FindingCollector findings) {
         ServerName leader = stream.now().leader();
-        Optional<SiteName> preferredSite = context.declared().of(stream).flatMap(context.declared()::preferredSite);
+        Optional<SiteName> preferredSite = context.declared().find(stream).flatMap(context.declared()::preferredSite);
         if (leader != null
                 && preferredSite.isPresent()
                 && !context.homeSiteOf(leader).equals(preferredSite)
@@ -197,12 +201,12 @@ final class PlacementChecks {
         if (stream.members().size() < 2 || sites.size() != 1) {
             return;
         }
-        boolean undeclared = context.declared().of(stream).isEmpty();
+        boolean undeclared = context.declared().find(stream).isEmpty();
         boolean matchesOtherSites = hasMatchingServerOutside(context, sites, tags);
         int replicas = stream.members().size();
         String summary =
                 text("All %s replicas are in `%s`", replicas, sites.iterator().next());
-        if (undeclared && StreamHome.of(stream.config().json()).isPresent()) {
+        if (undeclared && OriginalPlacement.originalTags(stream.config().json()).isPresent()) {
             findings.addStreamProblem(
                     null,
                     ONE_SITE,
@@ -215,9 +219,10 @@ final class PlacementChecks {
                             the only site that matches its placement %s. The topology does not declare the stream, so a
                             recovery or an evacuation may have left it there""", tags);
             String command = context.declared()
-                    .spreading(replicas)
+                    .findSpreadingTags(replicas)
                     .filter(o -> undeclared)
-                    .map(t -> ": `nats stream edit " + ShownWord.of(stream.name()) + " " + Declared.options(t) + "`")
+                    .map(t -> ": `nats stream edit " + DisplayedArgument.quote(stream.name()) + " "
+                            + DeclaredStreamIndex.toTagOptions(t) + "`")
                     .orElse("");
             findings.addStreamProblem(null, ONE_SITE, stream, List.of(), """
                     %s, %s. If this site is lost, the stream is lost. To spread the replicas, use a placement that only
@@ -227,7 +232,7 @@ final class PlacementChecks {
 
     /** Returns whether a reachable server outside the given sites matches the placement tags. */
     private static boolean hasMatchingServerOutside(CheckContext context, Set<SiteName> sites, List<String> tags) {
-        return context.membership().answering().stream()
+        return context.membership().responding().stream()
                 .filter(s -> Tag.matches(s.tags(), tags))
                 .flatMap(s -> context.homeSiteOf(s.name()).stream())
                 .anyMatch(s -> !sites.contains(s));

@@ -17,23 +17,23 @@ import java.util.function.Predicate;
 public record Problem(
         @JsonProperty("account") String account,
         @JsonProperty("stream") String stream,
-        @JsonProperty("reason") ProblemKind reason,
+        @JsonProperty("reason") ProblemKind kind,
         @JsonProperty("text") String text,
         @JsonProperty("servers") List<ServerName> servers)
         implements Comparable<Problem> {
-    private static final Comparator<Problem> ORDER = Comparator.comparing(Problem::reason)
+    private static final Comparator<Problem> ORDER = Comparator.comparing(Problem::kind)
             .thenComparing(Problem::account)
             .thenComparing(Problem::stream)
             .thenComparing(Problem::text);
 
-    public static boolean has(List<Problem> problems, ProblemKind kind) {
-        return problems.stream().anyMatch(t -> t.reason() == kind);
+    public static boolean containsKind(List<Problem> problems, ProblemKind kind) {
+        return problems.stream().anyMatch(t -> t.kind() == kind);
     }
 
     /** Returns the servers that are affected by problems of the given kind. */
-    public static List<ServerName> servers(List<Problem> problems, ProblemKind kind) {
+    public static List<ServerName> affectedServers(List<Problem> problems, ProblemKind kind) {
         return problems.stream()
-                .filter(t -> t.reason() == kind)
+                .filter(t -> t.kind() == kind)
                 .flatMap(t -> t.servers().stream())
                 .distinct()
                 .sorted()
@@ -41,9 +41,9 @@ public record Problem(
     }
 
     /** Counts the streams that have a matching problem. */
-    public static long streams(List<Problem> problems, Predicate<Problem> filter) {
+    public static long countStreams(List<Problem> problems, Predicate<Problem> filter) {
         return problems.stream()
-                .filter(t -> !t.reason().ofServers() && filter.test(t))
+                .filter(t -> !t.kind().isClusterScoped() && filter.test(t))
                 .map(t -> t.account() + " " + t.stream())
                 .distinct()
                 .count();

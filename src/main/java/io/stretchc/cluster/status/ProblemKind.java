@@ -171,7 +171,7 @@ public enum ProblemKind {
     }
 
     /** Returns whether the problem concerns servers, accounts or the meta group rather than a stream. */
-    public boolean ofServers() {
+    public boolean isClusterScoped() {
         return scope == Scope.CLUSTER;
     }
 
@@ -190,12 +190,12 @@ public enum ProblemKind {
     }
 
     /** Returns whether too little was observed to tell whether there is a problem. */
-    public boolean unclear() {
+    public boolean isInconclusive() {
         return severity == Severity.INCONCLUSIVE;
     }
 
     /** Returns whether everything works, so that the problem does not make a cluster degraded. */
-    public boolean harmless() {
+    public boolean isHarmless() {
         return severity == Severity.HARMLESS;
     }
 }

@@ -6,9 +6,9 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,19 +38,19 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
         var notes = new ArrayList<String>();
         ClusterModel resolved = backbone;
         for (Site site : topology.source().sites()) {
-            boolean hasOriginals = backbone.in(site.name()).stream().anyMatch(s -> present.contains(s.name()));
+            boolean hasOriginals = backbone.serversIn(site.name()).stream().anyMatch(s -> present.contains(s.name()));
             List<ServerModel> generation = hasOriginals
                     ? findIndividualReplacements(resolved, site, present)
                     : findRunningGeneration(backbone, site, present);
             if (!generation.isEmpty()) {
-                resolved = resolved.replaced(site.name(), generation);
+                resolved = resolved.withSiteReplaced(site.name(), generation);
                 List<ServerName> names = generation.stream()
                         .map(ServerModel::name)
                         .filter(n -> backbone.server(n).isEmpty())
                         .toList();
                 String summary = hasOriginals
-                        ? Messages.text("In the site `%s`, declared servers were replaced by %s.", site.name(), names)
-                        : Messages.text("The site `%s` runs as %s.", site.name(), names);
+                        ? Messages.format("In the site `%s`, declared servers were replaced by %s.", site.name(), names)
+                        : Messages.format("The site `%s` runs as %s.", site.name(), names);
                 notes.add(summary + " " + describeTopologyEdit(names));
             }
         }
@@ -71,8 +71,8 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
     private static List<ServerModel> findIndividualReplacements(
             ClusterModel resolved, Site site, Set<ServerName> present) {
         var servers = new ArrayList<ServerModel>();
-        for (ServerModel server : resolved.in(site.name())) {
-            ServerModel other = resolved.replacements(server.name().text()).stream()
+        for (ServerModel server : resolved.serversIn(site.name())) {
+            ServerModel other = resolved.replacementsOf(server.name().text()).stream()
                     .filter(r -> present.contains(r.name()))
                     .findFirst()
                     .orElse(null);
@@ -81,14 +81,14 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
             }
             servers.add(other == null ? server : other);
         }
-        return servers.equals(resolved.in(site.name())) ? List.of() : servers;
+        return servers.equals(resolved.serversIn(site.name())) ? List.of() : servers;
     }
 
     /** Returns the generation of a site's replacements of which the most servers are present; empty if none is. */
     private static List<ServerModel> findRunningGeneration(ClusterModel backbone, Site site, Set<ServerName> present) {
         return IntStream.range(0, site.replacements())
-                .mapToObj(n -> backbone.in(site.name()).stream()
-                        .flatMap(s -> backbone.replacements(s.name().text()).stream()
+                .mapToObj(n -> backbone.serversIn(site.name()).stream()
+                        .flatMap(s -> backbone.replacementsOf(s.name().text()).stream()
                                 .skip(n)
                                 .limit(1))
                         .toList())

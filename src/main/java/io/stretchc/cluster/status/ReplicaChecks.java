@@ -15,9 +15,9 @@ import static io.stretchc.cluster.status.ProblemKind.REPLICAS_DIFFER;
 
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.snapshot.StreamState.Copy;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,10 +32,10 @@ final class ReplicaChecks {
      * busy stream always differ. A difference is a violation only if the stream was idle between two snapshots.
      */
     static void checkReplicasMatch(CheckContext context, StreamState stream, FindingCollector findings) {
-        Optional<Copy> ahead = stream.ahead();
+        Optional<Replica> ahead = stream.findReplicaAheadOfLeader();
         if (ahead.isPresent()) {
-            Copy leader = stream.copy(stream.now().leader()).orElseThrow();
-            Copy fullest = ahead.get();
+            Replica leader = stream.replicaOn(stream.now().leader()).orElseThrow();
+            Replica fullest = ahead.get();
             List<ServerName> servers = List.of(leader.server(), fullest.server());
             String text = text("""
                     `%s` leads the stream with %s, but `%s` has %s. This does not pass by itself: the leader never takes
@@ -43,16 +43,17 @@ final class ReplicaChecks {
             findings.addStreamProblem(IV209, LEADER_BEHIND, stream.account(), stream.name(), servers, text);
             return;
         }
-        List<Member> current =
-                stream.members().stream().filter(context.membership()::works).toList();
-        List<Copy> replicas = stream.now().copies().stream()
+        List<Member> current = stream.members().stream()
+                .filter(context.membership()::isCurrent)
+                .toList();
+        List<Replica> replicas = stream.now().replicas().stream()
                 .filter(c -> current.stream().anyMatch(m -> m.is(c.server())))
                 .toList();
         if (stream.now().leader() == null || replicas.stream().allMatch(c -> hasSameMessages(c, replicas.get(0)))) {
             return;
         }
         String description = replicas.stream()
-                .map(c -> Messages.of(c.server()) + " has " + describeMessages(c))
+                .map(c -> Messages.quote(c.server()) + " has " + describeMessages(c))
                 .collect(Collectors.joining("; "));
         if (context.isIdle(stream)) {
             findings.addStreamProblem(
@@ -69,21 +70,21 @@ final class ReplicaChecks {
         }
     }
 
-    private static boolean hasSameMessages(Copy first, Copy second) {
+    private static boolean hasSameMessages(Replica first, Replica second) {
         return first.messages() == second.messages()
                 && first.lastSequence() == second.lastSequence()
                 && (first.messages() == 0 || first.firstSequence() == second.firstSequence());
     }
 
-    private static String describeEnd(Copy replica) {
-        return Messages.count(replica.messages(), "message") + " up to sequence " + replica.lastSequence();
+    private static String describeEnd(Replica replica) {
+        return Messages.formatCount(replica.messages(), "message") + " up to sequence " + replica.lastSequence();
     }
 
     /** Describes a replica's messages. Omits the first sequence of an empty one, for which 2.9.25 reports 0 or 1. */
-    private static String describeMessages(Copy replica) {
+    private static String describeMessages(Replica replica) {
         return replica.messages() == 0
                 ? "no message, last sequence " + replica.lastSequence()
-                : Messages.count(replica.messages(), "message") + ", " + replica.firstSequence() + " to "
+                : Messages.formatCount(replica.messages(), "message") + ", " + replica.firstSequence() + " to "
                         + replica.lastSequence();
     }
 
@@ -93,7 +94,7 @@ final class ReplicaChecks {
      */
     static void checkOrigins(CheckContext context, StreamState stream, FindingCollector findings) {
         boolean hasOneMember = stream.members().size() == 1;
-        String name = ShownWord.of(stream.name());
+        String name = DisplayedArgument.quote(stream.name());
         String scaleUpRemedy = ", run `nats stream edit --replicas=3 " + name
                 + "`, and when the stream has them, `nats stream" + " cluster step-down " + name + "`.";
         for (StreamState.Origin origin : stream.now().origins()) {
@@ -138,7 +139,9 @@ final class ReplicaChecks {
     }
 
     private static long lastSequence(StreamState stream) {
-        return stream.copy(stream.now().leader()).map(Copy::lastSequence).orElse(0L);
+        return stream.replicaOn(stream.now().leader())
+                .map(Replica::lastSequence)
+                .orElse(0L);
     }
 
     /**

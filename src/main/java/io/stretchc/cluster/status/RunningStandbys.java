@@ -22,7 +22,7 @@ public final class RunningStandbys {
 
     private static boolean isRunning(ServerModel standby, ClusterSnapshot snapshot) {
         return snapshot.server(standby.name())
-                .filter(server -> Tag.same(server.tags(), standby.tags()))
+                .filter(server -> Tag.areEquivalent(server.tags(), standby.tags()))
                 .isPresent();
     }
 }

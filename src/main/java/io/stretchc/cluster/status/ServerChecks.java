@@ -30,12 +30,12 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,10 +57,10 @@ final class ServerChecks {
     static void checkPresence(CheckContext context, FindingCollector findings) {
         MembershipView membership = context.membership();
         Census census = context.census();
-        findings.addProblemOfServers(IV106, DUPLICATE_SERVER, census.doubles(), CensusText.DUPLICATES);
-        findings.addProblemOfServers(IV106, SERVER_PARTITIONED, census.cutOff(), CensusText.PARTITIONED);
-        findings.addProblemOfServers(IV106, SERVER_UNKNOWN, census.strangers(), CensusText.UNDECLARED);
-        membership.answering().forEach(s -> checkRenamed(membership, s, findings));
+        findings.addProblemOfServers(IV106, DUPLICATE_SERVER, census.duplicates(), CensusText.DUPLICATES);
+        findings.addProblemOfServers(IV106, SERVER_PARTITIONED, census.partitioned(), CensusText.PARTITIONED);
+        findings.addProblemOfServers(IV106, SERVER_UNKNOWN, census.undeclared(), CensusText.UNDECLARED);
+        membership.responding().forEach(s -> checkRenamed(membership, s, findings));
         findings.addProblemOfServers(IV106, SERVER_UNREACHABLE, membership.unreachable(), CensusText.MISSING);
         List<ServerName> standbys = names(membership.runningStandbys());
         findings.addProblemOfServers(
@@ -81,7 +81,8 @@ final class ServerChecks {
         findings.addProblemOfServers(
                 IV106, JETSTREAM_OFF, removed, "JetStream is off, as after a removal from the meta group, on");
         if (context.isPartiallyObserved()) {
-            findings.addUnknown(IV106, SERVERS, "%s", CensusText.unheard(membership.partiallyObserved()));
+            findings.addUnknown(
+                    IV106, SERVERS, "%s", CensusText.describePartiallyObserved(membership.partiallyObserved()));
         }
     }
 
@@ -91,7 +92,7 @@ final class ServerChecks {
 
     private static void checkRenamed(MembershipView membership, ServerState server, FindingCollector findings) {
         List<ServerName> former =
-                membership.model(server).isPresent() ? List.of() : membership.findPossibleFormerNames(server);
+                membership.declarationOf(server).isPresent() ? List.of() : membership.findPossibleFormerNames(server);
         if (!former.isEmpty()) {
             findings.addClusterProblem(
                     IV106, SERVER_UNKNOWN, subject(server), List.of(server.name()), """
@@ -106,7 +107,7 @@ final class ServerChecks {
      */
     static void checkVersions(CheckContext context, FindingCollector findings) {
         ServerVersion declared = context.cluster().version();
-        ServerVersion unsupported = context.census().tooOld();
+        ServerVersion unsupported = context.census().unsupportedVersion();
         if (unsupported != null) {
             findings.addClusterProblem(
                     IV107,
@@ -120,7 +121,7 @@ final class ServerChecks {
             findings.addUnknown(IV107, SERVERS, "The topology declares no nats-server version.");
             return;
         }
-        List<ServerState> others = context.membership().answering().stream()
+        List<ServerState> others = context.membership().responding().stream()
                 .filter(s -> !s.version().equals(declared))
                 .toList();
         if (!others.isEmpty()) {
@@ -139,15 +140,15 @@ final class ServerChecks {
 
     /** Checks the tags. They decide where streams can be placed, and a reload changes them at once (2.10 to 2.15). */
     static void checkTags(CheckContext context, FindingCollector findings) {
-        for (ServerState server : context.membership().answering()) {
+        for (ServerState server : context.membership().responding()) {
             List<String> missing = context.membership().missingTags(server);
             List<String> extra = context.membership().extraTags(server);
             var parts = new ArrayList<String>();
             if (!missing.isEmpty()) {
-                parts.add("without the tags " + Messages.all(missing));
+                parts.add("without the tags " + Messages.quoteAll(missing));
             }
             if (!extra.isEmpty()) {
-                parts.add("with the tags " + Messages.all(extra) + ", which are not in the topology");
+                parts.add("with the tags " + Messages.quoteAll(extra) + ", which are not in the topology");
             }
             if (!parts.isEmpty()) {
                 boolean isDrained = missing.isEmpty() && extra.equals(List.of(Tag.NO_STREAMS));
@@ -173,9 +174,9 @@ final class ServerChecks {
         for (String storage : ServerState.STORAGE_TYPES) {
             var full = new ArrayList<ServerState>();
             var nearlyFull = new ArrayList<ServerState>();
-            for (ServerState server : context.membership().answering()) {
+            for (ServerState server : context.membership().responding()) {
                 ServerState.Usage usage = server.now().usage();
-                if (usage.full(storage)) {
+                if (usage.isFull(storage)) {
                     full.add(server);
                 } else if (usage.percentUsed(storage) >= ServerState.NEARLY_FULL_PERCENT) {
                     nearlyFull.add(server);
@@ -192,7 +193,7 @@ final class ServerChecks {
             return;
         }
         String details = servers.stream()
-                .map(s -> Messages.of(s.name()) + " " + s.now().usage().percentUsed(storage) + " %")
+                .map(s -> Messages.quote(s.name()) + " " + s.now().usage().percentUsed(storage) + " %")
                 .collect(Collectors.joining(", "));
         findings.addClusterProblem(IV401, kind, SERVERS, names(servers), """
                 These servers have used most of `max_%s_store`: %s. At the limit, a server stores nothing more, and
@@ -209,8 +210,8 @@ final class ServerChecks {
                 long used = context.snapshot().streams().stream()
                         .filter(s -> s.account().equals(account.name().text()))
                         .filter(s -> s.config().storage().equals(storage))
-                        .flatMap(s -> s.now().copies().stream())
-                        .mapToLong(StreamState.Copy::bytes)
+                        .flatMap(s -> s.now().replicas().stream())
+                        .mapToLong(StreamState.Replica::bytes)
                         .sum();
                 if (limit != null
                         && limit.count() > 0
@@ -249,8 +250,10 @@ final class ServerChecks {
     static void compareWithBaseline(CheckContext context, FindingCollector findings) {
         ClusterSnapshot baseline = Objects.requireNonNull(context.baseline());
         List<ServerName> slow = context.membership()
-                .respondingNames(s -> s.slow()
-                        > baseline.server(s.name()).map(ServerState::slow).orElse(0L));
+                .respondingNames(s -> s.slowLinkCount()
+                        > baseline.server(s.name())
+                                .map(ServerState::slowLinkCount)
+                                .orElse(0L));
         if (!slow.isEmpty()) {
             findings.addClusterProblem(null, LINKS_SLOW, SERVERS, slow, """
                     Since the earlier snapshot, these servers closed routes or gateways that were too slow for them: %s.
@@ -272,15 +275,15 @@ final class ServerChecks {
      * nats-server 2.11 on. Without a digest of both configurations, the known settings are compared instead.
      */
     static void checkConfigurations(CheckContext context, FindingCollector findings) {
-        Configurations comparison = context.configurations();
+        ConfigComparison comparison = context.configurations();
         var unknown = new ArrayList<ServerName>();
-        for (ServerState server : context.membership().answering()) {
-            ServerModel model = context.membership().model(server).orElse(null);
+        for (ServerState server : context.membership().responding()) {
+            ServerModel model = context.membership().declarationOf(server).orElse(null);
             String runningDigest = server.now().configDigest();
             if (model == null || (runningDigest != null && runningDigest.equals(comparison.compiledDigest(model)))) {
                 continue;
             }
-            Optional<String> difference = comparison.unlike(model, server);
+            Optional<String> difference = comparison.describeDifference(model, server);
             if (difference.isPresent()) {
                 findings.addClusterProblem(
                         IV108, SETTINGS_DIFFER, subject(server), List.of(server.name()), "%s", difference.get());
@@ -309,6 +312,6 @@ final class ServerChecks {
     }
 
     private static String subject(ServerState server) {
-        return "server " + Messages.plain(server.name().text());
+        return "server " + Messages.sanitize(server.name().text());
     }
 }

@@ -1,8 +1,8 @@
 package io.stretchc.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ public record SplitBrain(
             @JsonProperty("lost") boolean lost) {
         private String names() {
             return servers.stream()
-                    .map(s -> Messages.of(s.name()) + (s.standIn() ? " (stand-in)" : ""))
+                    .map(s -> Messages.quote(s.name()) + (s.standIn() ? " (stand-in)" : ""))
                     .collect(Collectors.joining(", "));
         }
     }
@@ -47,8 +47,8 @@ public record SplitBrain(
             @JsonProperty("store") @Nullable String store) {
         private String location() {
             return host == null || store == null
-                    ? Messages.of(name)
-                    : Messages.text("`%s` (host `%s`, store `%s`)", name, host, store);
+                    ? Messages.quote(name)
+                    : Messages.format("`%s` (host `%s`, store `%s`)", name, host, store);
         }
     }
 
@@ -56,7 +56,7 @@ public record SplitBrain(
     public String summary() {
         String impact = streams.isEmpty()
                 ? "acknowledged messages can be lost"
-                : Messages.text(
+                : Messages.format(
                         "%s [stream accepts|streams accept] writes on both sides (%s)",
                         streams.size(), formatStreams());
         List<Side> lost = lostSides();
@@ -78,7 +78,7 @@ public record SplitBrain(
                                 .flatMap(side -> side.servers().stream())
                                 .map(Server::location)
                                 .collect(Collectors.joining(", "));
-        return Messages.text("""
+        return Messages.format("""
                 Do not repair the link yet: when the sides reconnect, one of them deletes messages that it
                 acknowledged. %s. Keep them stopped and copy their stores; `stretchc salvage` reads the messages from
                 such a copy. Only then repair the link.""", instruction);
@@ -94,7 +94,8 @@ public record SplitBrain(
     }
 
     private String formatStreams() {
-        String first = Messages.all(streams.stream().limit(MAX_NAMED_STREAMS).toList());
+        String first =
+                Messages.quoteAll(streams.stream().limit(MAX_NAMED_STREAMS).toList());
         return streams.size() > MAX_NAMED_STREAMS ? first + ", ..." : first;
     }
 }

@@ -2,9 +2,9 @@ package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.ReserveFactory;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.StandbyFactory;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import java.util.List;
@@ -41,12 +41,12 @@ record StandbyClassifier(ClusterModel cluster) {
     }
 
     private boolean isDeclaredStandIn(ServerModel original, List<String> tags) {
-        return cluster.reserves(Role.STAND_IN).stream()
-                .anyMatch(s -> s.name().equals(original.name()) && s.standsIn(tags, original));
+        return cluster.standbys(Role.STAND_IN).stream()
+                .anyMatch(s -> s.name().equals(original.name()) && s.isRunningAsStandIn(tags, original));
     }
 
     private boolean isDerivedStandIn(ServerModel original, List<String> tags) {
         return tags.contains(Tag.NO_STREAMS)
-                && Tag.sameOpen(tags, ReserveFactory.standInTags(cluster, original.name()));
+                && Tag.areEquivalentIgnoringDrain(tags, StandbyFactory.standInTags(cluster, original.name()));
     }
 }

@@ -37,27 +37,29 @@ record StatusInputs(
 
     /** Counts the streams that make the cluster degraded. */
     long countUnhealthyStreams() {
-        return countStreamsWith(t -> !t.reason().harmless() && !t.reason().unclear());
+        return countStreamsWith(t -> !t.kind().isHarmless() && !t.kind().isInconclusive());
     }
 
     long countCatchingUp() {
-        return countStreamsWith(t -> t.reason().isTransient());
+        return countStreamsWith(t -> t.kind().isTransient());
     }
 
     /** Returns whether every problem is transient, harmless or inconclusive. */
     boolean hasNoDegradingProblem() {
-        return problems.stream().map(Problem::reason).allMatch(r -> r.isTransient() || r.harmless() || r.unclear());
+        return problems.stream()
+                .map(Problem::kind)
+                .allMatch(r -> r.isTransient() || r.isHarmless() || r.isInconclusive());
     }
 
     boolean hasProblem(ProblemKind kind) {
-        return Problem.has(problems, kind);
+        return Problem.containsKind(problems, kind);
     }
 
     long countStreamsWith(Predicate<Problem> filter) {
-        return Problem.streams(problems, filter);
+        return Problem.countStreams(problems, filter);
     }
 
     List<ServerName> serversWith(ProblemKind kind) {
-        return Problem.servers(problems, kind);
+        return Problem.affectedServers(problems, kind);
     }
 }

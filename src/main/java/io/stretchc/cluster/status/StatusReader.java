@@ -8,9 +8,9 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the {@link ClusterStatus} of a topology's main cluster from the problems that {@link Invariants} finds. */
+/** Builds the {@link ClusterStatus} of a topology's main cluster from the problems that {@link HealthChecks} finds. */
 public final class StatusReader {
     /** Problems that the headline and the tables already show, and that are not repeated as warnings. */
     private static final Set<ProblemKind> SHOWN_ELSEWHERE = EnumSet.of(
@@ -57,8 +57,8 @@ public final class StatusReader {
             String commandSuffix,
             List<NextStep> recommended) {
         SplitBrain split = survey.splitBrain().orElse(null);
-        var context = new CheckContext(topology, survey.snapshot(), null, baseline, Configurations.UNKNOWN);
-        List<Problem> problems = Invariants.findProblems(context);
+        var context = new CheckContext(topology, survey.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
+        List<Problem> problems = HealthChecks.findProblems(context);
         MetaStatus meta = MetaStatus.of(context, problems);
         List<SiteStatus> sites = topology.source().sites().stream()
                 .map(s -> siteStatus(context, s))
@@ -67,10 +67,10 @@ public final class StatusReader {
         var inputs = new StatusInputs(context, meta, sites, servers, problems, describeDuplicates(context), split);
         var headline = new Headline(inputs);
         long undeclared = context.snapshot().streams().stream()
-                .filter(s -> context.declared().of(s).isEmpty())
+                .filter(s -> context.declared().find(s).isEmpty())
                 .count();
         var next = new ArrayList<NextStep>();
-        survey.caveat().ifPresent(caveat -> next.add(NextStep.manual(caveat)));
+        survey.describeUnqueried().ifPresent(caveat -> next.add(NextStep.manual(caveat)));
         if (split == null) {
             next.addAll(recommended);
             new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
@@ -93,8 +93,8 @@ public final class StatusReader {
                 servers,
                 inputs.streamCount(),
                 (int) undeclared,
-                problems.stream().filter(t -> !t.reason().ofServers()).toList(),
-                problems.stream().filter(t -> t.reason().ofServers()).toList(),
+                problems.stream().filter(t -> !t.kind().isClusterScoped()).toList(),
+                problems.stream().filter(t -> t.kind().isClusterScoped()).toList(),
                 collectWarnings(context, problems),
                 next,
                 split);
@@ -103,33 +103,35 @@ public final class StatusReader {
     /** Describes the newest process of each duplicated name. Its host is known if tags show which is the stand-in. */
     private static List<String> describeDuplicates(CheckContext context) {
         var descriptions = new ArrayList<String>();
-        for (ServerName name : context.census().doubles()) {
+        for (ServerName name : context.census().duplicates()) {
             List<ServerState> processes = context.snapshot().servers().stream()
                     .filter(s -> s.name().equals(name) && s.now().started() != null)
                     .sorted(Comparator.comparing(s -> String.valueOf(s.now().started())))
                     .toList();
             if (processes.size() > 1) {
                 ServerState newest = processes.get(processes.size() - 1);
-                Optional<ServerModel> declaration = context.membership().model(newest);
+                Optional<ServerModel> declaration = context.membership().declarationOf(newest);
                 boolean isHostKnown = declaration.isPresent()
-                        && !declaration.equals(context.membership().model(processes.get(0)));
+                        && !declaration.equals(context.membership().declarationOf(processes.get(0)));
                 String host = isHostKnown
-                        ? " on the host " + Messages.of(declaration.get().host())
+                        ? " on the host " + Messages.quote(declaration.get().host())
                         : "";
                 String started = String.valueOf(newest.now().started()).replaceFirst("[.][0-9]+", "");
-                descriptions.add(Messages.of(name) + host + ", which has run since " + started);
+                descriptions.add(Messages.quote(name) + host + ", which has run since " + started);
             }
         }
         return descriptions;
     }
 
     private static SiteStatus siteStatus(CheckContext context, Site site) {
-        List<ServerName> expected = ServerModel.names(context.cluster().in(site.name()));
-        long reachable = context.membership().answering().stream()
-                .filter(s -> expected.contains(s.name()) && context.membership().has(s, m -> m.role() == Role.SERVER))
+        List<ServerName> expected = ServerModel.names(context.cluster().serversIn(site.name()));
+        long reachable = context.membership().responding().stream()
+                .filter(s -> expected.contains(s.name())
+                        && context.membership().isDeclaredAs(s, m -> m.role() == Role.SERVER))
                 .count();
         long standbys = context.membership().runningStandbys().stream()
-                .filter(s -> context.membership().has(s, m -> site.name().equals(m.site())))
+                .filter(s ->
+                        context.membership().isDeclaredAs(s, m -> site.name().equals(m.site())))
                 .count();
         long partitioned =
                 expected.stream().filter(n -> isPartitioned(context, n)).count();
@@ -144,10 +146,10 @@ public final class StatusReader {
 
     /** Returns whether a server runs behind a partition, even while a stand-in responds under its name. */
     private static boolean isPartitioned(CheckContext context, ServerName name) {
-        return context.census().cutOff().contains(name)
-                || (context.census().doubles().contains(name)
+        return context.census().partitioned().contains(name)
+                || (context.census().duplicates().contains(name)
                         && context.snapshot().members().stream()
-                                .anyMatch(s -> s.name().equals(name) && s.greetedOnly()));
+                                .anyMatch(s -> s.name().equals(name) && s.isGreetingOnly()));
     }
 
     /** Returns the declared servers, then undeclared ones. A stand-in appears in the row of the server it replaces. */
@@ -159,7 +161,7 @@ public final class StatusReader {
                         m.name(),
                         m,
                         context.membership().server(m.name()).orElse(null)));
-        Stream<ServerStatus> others = context.membership().answering().stream()
+        Stream<ServerStatus> others = context.membership().responding().stream()
                 .filter(s -> context.cluster().server(s.name()).isEmpty())
                 .map(s -> serverStatus(context, s.name(), null, s));
         return Stream.concat(declared, others).toList();
@@ -169,7 +171,7 @@ public final class StatusReader {
             CheckContext context, ServerName name, @Nullable ServerModel declared, @Nullable ServerState observed) {
         ServerModel model = observed == null
                 ? declared
-                : context.membership().model(observed).orElse(null);
+                : context.membership().declarationOf(observed).orElse(null);
         MetaGroup meta = context.snapshot().meta();
         List<StreamState> streams = context.snapshot().streams();
         return new ServerStatus(
@@ -182,8 +184,10 @@ public final class StatusReader {
                 observed == null ? null : observed.version(),
                 observed == null ? null : observed.jetstream(),
                 meta.now().claims().contains(name),
-                meta.members().isEmpty() ? null : meta.counts(name),
-                (int) streams.stream().filter(s -> s.copy(name).isPresent()).count(),
+                meta.members().isEmpty() ? null : meta.hasMember(name),
+                (int) streams.stream()
+                        .filter(s -> s.replicaOn(name).isPresent())
+                        .count(),
                 (int) streams.stream()
                         .filter(s -> name.equals(s.now().leader()))
                         .count(),
@@ -194,11 +198,11 @@ public final class StatusReader {
 
     private static List<String> collectWarnings(CheckContext context, List<Problem> problems) {
         Stream<String> clusterProblems = problems.stream()
-                .filter(t -> t.reason().ofServers() && !SHOWN_ELSEWHERE.contains(t.reason()))
+                .filter(t -> t.kind().isClusterScoped() && !SHOWN_ELSEWHERE.contains(t.kind()))
                 .map(Problem::text);
         Stream<String> gaps = context.snapshot().gaps().stream()
                 .filter(g -> !isShownInTables(context, g))
-                .map(g -> "Not seen: " + Messages.plain(g.subject()) + ": " + Messages.sentence(g.reason()));
+                .map(g -> "Not seen: " + Messages.sanitize(g.subject()) + ": " + Messages.sanitizeSentence(g.reason()));
         return Stream.concat(clusterProblems, gaps).toList();
     }
 

@@ -35,10 +35,10 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ApiLevel;
 import io.stretchc.release.Quorum;
 import java.util.List;
@@ -98,12 +98,12 @@ final class StreamChecks {
     /** Reports the most likely reason why a stream was not observed. */
     static void reportUnobserved(CheckContext context, StreamState stream, FindingCollector findings) {
         List<Member> members = stream.members();
-        String offlineReason = stream.now().refused();
+        String offlineReason = stream.now().offlineReason();
         List<ServerName> jetStreamOff = possibleHolders(context.snapshot().switchedOff(), members);
-        List<ServerName> partitioned = possibleHolders(context.census().cutOff(), members);
+        List<ServerName> partitioned = possibleHolders(context.census().partitioned(), members);
         boolean mayBelongToConnectedCluster = members.isEmpty()
                 && context.cluster().gateway() != null
-                && context.declared().of(stream).isEmpty()
+                && context.declared().find(stream).isEmpty()
                 && context.snapshot().meta().members().stream()
                         .anyMatch(m -> !context.membership().isKnownPeer(m.peer()));
         if (mayHaveUnobservedLeader(context, stream)) {
@@ -175,7 +175,7 @@ final class StreamChecks {
      * Returns a sentence about the servers on the oldest version, which were probably downgraded; empty if all agree.
      */
     private static String describeOldestServers(MembershipView membership) {
-        TreeMap<ServerVersion, List<ServerName>> serversByVersion = membership.answering().stream()
+        TreeMap<ServerVersion, List<ServerName>> serversByVersion = membership.responding().stream()
                 .collect(groupingBy(ServerState::version, TreeMap::new, mapping(ServerState::name, toList())));
         if (serversByVersion.size() < 2) {
             return "";
@@ -205,8 +205,8 @@ final class StreamChecks {
         int members = stream.members().size();
         String cause = explainMissingLeader(context, stream);
         String verb = alive.size() == 1 ? "answers" : "answer";
-        String replicas = stream.now().copies().stream()
-                .map(c -> Messages.of(c.server()) + " with " + Messages.count(c.messages(), "message"))
+        String replicas = stream.now().replicas().stream()
+                .map(c -> Messages.quote(c.server()) + " with " + Messages.formatCount(c.messages(), "message"))
                 .reduce((one, other) -> one + ", " + other)
                 .orElse("no copies");
         findings.addStreamProblem(
@@ -221,8 +221,9 @@ final class StreamChecks {
                 replicas,
                 cause);
         findings.addUnknown(IV209, CheckContext.subject(stream), "The stream has no leader that could tell.");
-        List<Member> unreachable =
-                stream.members().stream().filter(context.membership()::silent).toList();
+        List<Member> unreachable = stream.members().stream()
+                .filter(context.membership()::isUnreachable)
+                .toList();
         if (!unreachable.isEmpty()) {
             findings.addConsequence(IV203, stream, "%s [does|do] not answer.", unreachable);
         }
@@ -230,7 +231,7 @@ final class StreamChecks {
 
     private static String explainMissingLeader(CheckContext context, StreamState stream) {
         if (!context.membership().hasQuorum(stream)) {
-            List<ServerName> partitioned = possibleHolders(context.census().cutOff(), stream.members());
+            List<ServerName> partitioned = possibleHolders(context.census().partitioned(), stream.members());
             String needed = Quorum.of(stream.members().size()) + " are needed.";
             return partitioned.isEmpty()
                     ? needed
@@ -249,7 +250,7 @@ final class StreamChecks {
         return context.membership()
                 .filterByServer(
                         members,
-                        server -> server.now().usage().full(stream.config().storage()));
+                        server -> server.now().usage().isFull(stream.config().storage()));
     }
 
     /**
@@ -265,8 +266,8 @@ final class StreamChecks {
             if (context.membership().countSpareServers(stream) < wanted - actual) {
                 kind = TOO_FEW_SERVERS;
                 cause = " Too few other servers with its tags answer.";
-            } else if (stream.now().changing() != null) {
-                cause = " Its leader says: " + Messages.of(stream.now().changing()) + ".";
+            } else if (stream.now().pendingChange() != null) {
+                cause = " Its leader says: " + Messages.quote(stream.now().pendingChange()) + ".";
             }
             findings.addStreamProblem(
                     IV202,
@@ -304,8 +305,8 @@ final class StreamChecks {
         }
         int total = stream.members().size();
         List<Member> unreachable = stream.members().stream()
-                .filter(m ->
-                        context.membership().silent(m) && !context.membership().isStale(m))
+                .filter(m -> context.membership().isUnreachable(m)
+                        && !context.membership().isStale(m))
                 .toList();
         if (!unreachable.isEmpty()) {
             int remaining = total - unreachable.size();
@@ -328,7 +329,7 @@ final class StreamChecks {
                     total,
                     tolerance);
             // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
-            if (stream.now().copies().stream().allMatch(c -> c.lastSequence() == 0)
+            if (stream.now().replicas().stream().allMatch(c -> c.lastSequence() == 0)
                     && unreachable.stream().allMatch(m -> m.now().active().isZero())) {
                 findings.addStreamProblem(IV203, ONLY_EMPTY_REPLICAS_REACHABLE, stream, unreachable, """
                         The copies that answer never held a message. If the stream had any, only %s can have them:
@@ -339,7 +340,7 @@ final class StreamChecks {
 
     static void checkLaggingReplicas(CheckContext context, StreamState stream, FindingCollector findings) {
         // A leader that is behind a follower is reported elsewhere, and its view of the followers is meaningless.
-        if (stream.now().leader() == null || stream.ahead().isPresent()) {
+        if (stream.now().leader() == null || stream.findReplicaAheadOfLeader().isPresent()) {
             return;
         }
         List<Member> lagging = stream.members().stream()
@@ -371,14 +372,14 @@ final class StreamChecks {
     /** Returns whether a member was behind in the baseline snapshot, and has received nothing since. */
     private static boolean isStuck(StreamState before, StreamState now, Member member) {
         return before.members().stream().anyMatch(m -> m.peer().equals(member.peer()) && !m.keepsUp())
-                && before.copy(member.name())
-                        .map(StreamState.Copy::lastSequence)
-                        .equals(now.copy(member.name()).map(StreamState.Copy::lastSequence));
+                && before.replicaOn(member.name())
+                        .map(StreamState.Replica::lastSequence)
+                        .equals(now.replicaOn(member.name()).map(StreamState.Replica::lastSequence));
     }
 
     private static String describeLag(List<Member> members) {
         return members.stream()
-                .map(m -> Messages.of(m.label())
+                .map(m -> Messages.quote(m.label())
                         + (m.now().lag() > 0 ? " is " + m.now().lag() + " behind" : " is not current"))
                 .collect(Collectors.joining(", ", "", "."));
     }
@@ -397,7 +398,7 @@ final class StreamChecks {
                     refusesConsumers,
                     findings);
         }
-        StreamState.Copy replica = stream.copy(stream.now().leader()).orElse(null);
+        StreamState.Replica replica = stream.replicaOn(stream.now().leader()).orElse(null);
         if (replica != null && config.discardsNew()) {
             String refusesMessages =
                     ", and refuses messages at this limit (`discard: new`). Raise the limit, or remove messages.";
@@ -429,7 +430,7 @@ final class StreamChecks {
     static void checkApiLevels(CheckContext context, StreamState stream, FindingCollector findings) {
         checkApiLevel(context, stream, "The stream", stream.config().json(), stream.members(), findings);
         for (ConsumerState c : stream.consumers()) {
-            checkApiLevel(context, stream, "The consumer " + Messages.of(c.name()), c.json(), c.members(), findings);
+            checkApiLevel(context, stream, "The consumer " + Messages.quote(c.name()), c.json(), c.members(), findings);
         }
     }
 
@@ -440,8 +441,9 @@ final class StreamChecks {
             String json,
             List<Member> members,
             FindingCollector findings) {
-        int level = ApiLevel.neededBy(json);
-        List<Member> outdated = context.membership().filterByServer(members, s -> !ApiLevel.has(s.version(), level));
+        int level = ApiLevel.requiredBy(json);
+        List<Member> outdated =
+                context.membership().filterByServer(members, s -> !ApiLevel.isSupported(s.version(), level));
         if (!outdated.isEmpty()) {
             String requiredVersion = ApiLevel.since(level)
                     .map(v -> "nats-server " + v + " or later")

@@ -3,8 +3,8 @@ package io.stretchc.cluster.status;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -55,12 +55,12 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
     }
 
     /** Returns a warning that split-brain cannot be ruled out; empty if every running server was queried. */
-    public Optional<String> caveat() {
+    public Optional<String> describeUnqueried() {
         if (unqueried.isEmpty()) {
             return Optional.empty();
         }
         List<ServerName> names = unqueried.stream().map(Unqueried::name).toList();
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                 Split-brain cannot be ruled out: %s [runs|run] outside the cluster and could not be queried. %s If a
                 failover declared any of these servers lost, stop it and copy its store before you repair the
                 link.""", names, unqueried.get(0).reason()));

@@ -6,7 +6,7 @@ import static io.stretchc.cluster.status.ProblemKind.BEYOND_THRESHOLD;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Origin;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
@@ -25,7 +25,7 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     static void checkThresholds(CheckContext context, StreamState stream, FindingCollector findings) {
-        stream.copy(stream.now().leader())
+        stream.replicaOn(stream.now().leader())
                 .ifPresent(replica -> new ThresholdChecks(
                                 findings, stream, stream.config().parsed().metadata())
                         .checkStream(replica));
@@ -38,7 +38,7 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
         }
     }
 
-    private void checkStream(StreamState.Copy leader) {
+    private void checkStream(StreamState.Replica leader) {
         List<Origin> origins = stream.now().origins();
         int peers = stream.members().size();
         long originLag = origins.stream().mapToLong(Origin::lag).max().orElse(0);
@@ -53,7 +53,7 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
     }
 
     private void checkConsumer(String name, ConsumerState.Now position) {
-        String ofConsumer = " of the consumer " + Messages.of(name);
+        String ofConsumer = " of the consumer " + Messages.quote(name);
         long unacknowledged = position.ackPending();
         long pending = position.pending();
         check(

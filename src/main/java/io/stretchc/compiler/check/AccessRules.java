@@ -40,8 +40,8 @@ final class AccessRules implements Rule {
         Path accounts = cluster.settingsPath().child("accounts");
         if (access.operator() != null) {
             var operator = new Link(cluster.settingsPath().child("operator"), "the operator");
-            accounts.each(access.accounts(), (account, path) -> {
-                if (!account.equals(account.onlyLogins())) {
+            accounts.forEachItem(access.accounts(), (account, path) -> {
+                if (!account.equals(account.withOnlyContexts())) {
                     diagnostics.add(Code.AC103, path, operator, """
                             The account `%s` has settings in the topology. With an operator, these settings must come
                             from the resolver.
@@ -53,7 +53,7 @@ final class AccessRules implements Rule {
         }
         var systemAccounts = new ArrayList<Link>();
         var earlierAccounts = new ArrayList<AccountSpec>();
-        accounts.each(access.accounts(), (account, path) -> {
+        accounts.forEachItem(access.accounts(), (account, path) -> {
             if (account.system() && !systemAccounts.isEmpty()) {
                 diagnostics.add(Code.AC102, path.child("system"), systemAccounts.get(0), """
                         The account `%s` is the second system account, but a cluster has one.
@@ -62,9 +62,9 @@ final class AccessRules implements Rule {
             } else if (account.system()) {
                 systemAccounts.add(new Link(path.child("system"), "the first one"));
             }
-            path.child("users").each(account.users(), (user, userPath) -> {
+            path.child("users").forEachItem(account.users(), (user, userPath) -> {
                 if (!doubts.hasErrorWithin(userPath)) {
-                    if (!account.global() || !user.token()) {
+                    if (!account.isGlobal() || !user.isToken()) {
                         checkCredentials(user, cluster.tls(), userPath, diagnostics);
                     }
                     checkPasswordVariable(user, earlierAccounts, userPath, diagnostics);
@@ -72,16 +72,16 @@ final class AccessRules implements Rule {
             });
             earlierAccounts.add(account);
             path.child("exports")
-                    .each(
+                    .forEachItem(
                             account.exports(),
                             (entry, entryPath) -> checkStreamOrService(
                                     entry.stream(), entry.service(), "export", entryPath, diagnostics));
             path.child("imports")
-                    .each(
+                    .forEachItem(
                             account.imports(),
                             (entry, entryPath) -> checkStreamOrService(
                                     entry.stream(), entry.service(), "import", entryPath, diagnostics));
-            if (account.global()) {
+            if (account.isGlobal()) {
                 checkGlobalAccount(account, path, diagnostics);
                 checkToken(account, access, path, diagnostics);
             }
@@ -114,8 +114,8 @@ final class AccessRules implements Rule {
     /** nats-server does not accept a token together with any other user (2.9 to 2.15). */
     private static void checkToken(AccountSpec account, Access access, Path path, Diagnostics diagnostics) {
         long users = access.accounts().stream().mapToLong(a -> a.users().size()).sum();
-        path.child("users").each(account.users(), (user, userPath) -> {
-            if (user.token() && users > 1) {
+        path.child("users").forEachItem(account.users(), (user, userPath) -> {
+            if (user.isToken() && users > 1) {
                 diagnostics.add(Code.AC109, userPath.child("password"), """
                         The cluster has a token, a password without a user name, and other users; nats-server takes only
                         one of the two.
@@ -148,7 +148,7 @@ final class AccessRules implements Rule {
 
     /** Returns whether client certificates identify users, who then need no password (2.9 to 2.15). */
     private static boolean mapsCertificatesToUsers(Tls tls) {
-        TlsBlock client = tls.of("client");
+        TlsBlock client = tls.forKind("client");
         return client != null && client.verifyAndMap();
     }
 
@@ -227,18 +227,18 @@ final class AccessRules implements Rule {
         List<AccountSpec> accounts = topology.source().access().accounts();
         Stream<Setting.Block> authorizationBlocks = Stream.concat(
                 topology.backbone().servers().stream().map(s -> s.extra().block("authorization")),
-                accounts.stream().filter(AccountSpec::global).map(AccountSpec::extra));
+                accounts.stream().filter(AccountSpec::isGlobal).map(AccountSpec::extra));
         Setting.Block callout = authorizationBlocks
                 .map(p -> p.block("auth_callout"))
                 .filter(c -> !c.entries().isEmpty())
                 .findFirst()
                 .orElse(Setting.Block.EMPTY);
-        if (!(callout.get("auth_users") instanceof Setting.Many authUsers)) {
+        if (!(callout.get("auth_users") instanceof Setting.Sequence authUsers)) {
             return;
         }
-        Path.ROOT.child("accounts").each(accounts, (account, path) -> {
-            boolean usesCallout = account.global()
-                    || !(callout.get("allowed_accounts") instanceof Setting.Many allowed)
+        Path.ROOT.child("accounts").forEachItem(accounts, (account, path) -> {
+            boolean usesCallout = account.isGlobal()
+                    || !(callout.get("allowed_accounts") instanceof Setting.Sequence allowed)
                     || allowed.items().contains(new Setting.Text(account.name().text()));
             List<UserSpec> contextUsers =
                     account.users().stream().filter(u -> u.context() != null).toList();
@@ -256,7 +256,7 @@ final class AccessRules implements Rule {
     }
 
     /** A variable in the list might name the user, so it counts as a match. */
-    private static boolean isListedIn(Setting.Many users, UserSpec user) {
+    private static boolean isListedIn(Setting.Sequence users, UserSpec user) {
         return users.items().stream()
                 .anyMatch(u -> u instanceof Setting.Variable || u.equals(new Setting.Text(user.id())));
     }

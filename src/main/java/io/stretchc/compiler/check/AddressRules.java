@@ -39,9 +39,9 @@ final class AddressRules implements Rule {
         }
         GatewaySpec gateway = topology.source().gateway();
         if (gateway != null) {
-            Path.ROOT.child("gateway").child("clusters").each(gateway.clusters(), (cluster, clusterPath) -> {
+            Path.ROOT.child("gateway").child("clusters").forEachItem(gateway.clusters(), (cluster, clusterPath) -> {
                 Path path = clusterPath.child("hosts");
-                path.each(cluster.hosts(), (host, hostPath) -> checkHostAndPort(host, hostPath, diagnostics));
+                path.forEachItem(cluster.hosts(), (host, hostPath) -> checkHostAndPort(host, hostPath, diagnostics));
             });
         }
     }
@@ -66,7 +66,7 @@ final class AddressRules implements Rule {
 
                     %s""", address, GATEWAY_REMEDY);
         } else {
-            checkHost(HostPort.host(address), path, "host", GATEWAY_REMEDY, diagnostics);
+            checkHost(HostPort.parseHost(address), path, "host", GATEWAY_REMEDY, diagnostics);
         }
     }
 

@@ -49,7 +49,7 @@ public record CheckedTopology(
         }
         Topology declared = TopologyReader.read(document.root(), version);
         SchemaCheck.Verdict schemaFindings = new SchemaCheck(schema.get()).check(document);
-        ResolvedTopology topology = Resolver.resolve(declared, schemaFindings.broken());
+        ResolvedTopology topology = Resolver.resolve(declared, schemaFindings.invalidPaths());
         RuleSet.Result ruleFindings = RuleSet.check(document, topology);
         var diagnostics = new ArrayList<>(parsed.diagnostics());
         diagnostics.addAll(schemaFindings.diagnostics());

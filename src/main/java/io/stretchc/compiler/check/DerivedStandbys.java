@@ -2,9 +2,9 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
-import io.stretchc.compiler.resolve.ReserveFactory;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.StandbyFactory;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
@@ -30,12 +30,12 @@ public final class DerivedStandbys {
      */
     public DerivedStandbys(ResolvedTopology topology, ServerVersion version) {
         ClusterModel backbone = topology.backbone();
-        cluster = backbone.withReserves(
-                backbone.reserves().stream().filter(r -> !r.derived()).toList());
+        cluster = backbone.withStandbys(
+                backbone.standbys().stream().filter(r -> !r.isDerived()).toList());
         List<Site> sites = topology.source().sites();
         for (Site lost : sites) {
-            var coverage = RecoveryReserves.against(cluster, lost.name(), version);
-            if (coverage.stopped() && !coverage.isSufficient()) {
+            var coverage = StandbyCoverage.forLossOf(cluster, lost.name(), version);
+            if (coverage.needsQuorumRecovery() && !coverage.isSufficient()) {
                 findSurvivingSite(sites, lost)
                         .ifPresent(site -> byLostSite.put(lost.name(), deriveMissing(coverage, site)));
             }
@@ -56,7 +56,7 @@ public final class DerivedStandbys {
      * @param lost a stored {@link FailureScope}: the name of the site, or the names of all its servers
      */
     public List<ServerModel> forLossOf(SiteName lost) {
-        Set<String> members = Set.copyOf(FailureScope.parts(lost));
+        Set<String> members = Set.copyOf(FailureScope.decode(lost));
         return byLostSite.entrySet().stream()
                 .filter(e -> e.getKey().equals(lost) || members.equals(serverNames(e.getKey())))
                 .flatMap(e -> e.getValue().stream())
@@ -64,22 +64,23 @@ public final class DerivedStandbys {
     }
 
     private Set<String> serverNames(SiteName site) {
-        return Set.copyOf(
-                cluster.in(site).stream().map(server -> server.name().text()).toList());
+        return Set.copyOf(cluster.serversIn(site).stream()
+                .map(server -> server.name().text())
+                .toList());
     }
 
     private Optional<Site> findSurvivingSite(List<Site> sites, Site lost) {
         return sites.stream()
                 .filter(site -> !site.equals(lost))
-                .filter(site -> cluster.in(site.name()).stream().anyMatch(ServerModel::votes))
+                .filter(site -> cluster.serversIn(site.name()).stream().anyMatch(ServerModel::votes))
                 .findFirst();
     }
 
-    private List<ServerModel> deriveMissing(RecoveryReserves coverage, Site survivor) {
-        var factory = new ReserveFactory(cluster, survivor).avoidingNames(ServerModel.names(all()));
+    private List<ServerModel> deriveMissing(StandbyCoverage coverage, Site survivor) {
+        var factory = new StandbyFactory(cluster, survivor).avoidingNames(ServerModel.names(all()));
         Technique technique = Technique.bestOn(coverage.version());
         return switch (technique) {
-            case ARBITER, NEW_SERVERS -> factory.newArbiters(coverage.further(technique) - coverage.arbiters());
+            case ARBITER, NEW_SERVERS -> factory.newArbiters(coverage.serversNeeded(technique) - coverage.arbiters());
             case STAND_INS -> {
                 List<ServerName> uncovered = coverage.lost().stream()
                         .filter(name -> !coverage.standIns().contains(name))

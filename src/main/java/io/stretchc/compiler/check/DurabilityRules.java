@@ -3,9 +3,9 @@ package io.stretchc.compiler.check;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 
 /**
@@ -30,7 +30,7 @@ final class DurabilityRules implements Rule {
         }
         String allServers = withDefault == 1 ? "the only server" : "all " + withDefault + " servers";
         String servers = (withDefault == voters ? allServers : withDefault + " of " + voters + " servers")
-                + (isBackbone ? "" : " of the leaf cluster " + Messages.of(cluster.name()));
+                + (isBackbone ? "" : " of the leaf cluster " + Messages.quote(cluster.name()));
         var version = cluster.version();
         boolean settable = version == null || ServerFact.SYNC_INTERVAL.isTrueFor(version);
         String interval = settable ? "2 minutes" : "1 minute";

@@ -2,13 +2,11 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.RouteLogin;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountSpec;
@@ -21,6 +19,8 @@ import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UserSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.Secrets;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ValueType;
 import java.math.BigInteger;
@@ -91,19 +91,22 @@ record ExtraRules(
         Topology source = topology.source();
         checkCluster(topology.backbone(), source.defaults(), source.access(), source.tls(), Path.ROOT);
         if (source.gateway() != null) {
-            Path.ROOT.child("gateway").child("clusters").each(source.gateway().clusters(), (other, path) -> {
-                if (other.tls() != null) {
-                    checkTls(other.tls(), path.child("tls"));
-                }
-            });
+            Path.ROOT
+                    .child("gateway")
+                    .child("clusters")
+                    .forEachItem(source.gateway().clusters(), (other, path) -> {
+                        if (other.tls() != null) {
+                            checkTls(other.tls(), path.child("tls"));
+                        }
+                    });
         }
-        Path.ROOT.child("sites").each(source.sites(), (site, path) -> {
+        Path.ROOT.child("sites").forEachItem(source.sites(), (site, path) -> {
             checkServerExtra(site.defaults(), path.child("defaults"));
             checkServers(site.servers(), path.child("servers"));
             checkServers(site.arbiters(), path.child("arbiters"));
             checkServers(site.standIns(), path.child("stand_ins"));
         });
-        Path.ROOT.child("leaf_clusters").each(source.leafClusters(), (leaf, path) -> {
+        Path.ROOT.child("leaf_clusters").forEachItem(source.leafClusters(), (leaf, path) -> {
             ClusterModel model = topology.leafClusters().get(Integer.parseInt(path.segment()));
             checkCluster(model, leaf.defaults(), leaf.access(), leaf.tls(), path);
             checkServers(leaf.servers(), path.child("servers"));
@@ -121,20 +124,20 @@ record ExtraRules(
     }
 
     private void checkServers(List<ServerSpec> specs, Path path) {
-        path.each(specs, (server, serverPath) -> checkServerExtra(server.settings(), serverPath));
+        path.forEachItem(specs, (server, serverPath) -> checkServerExtra(server.settings(), serverPath));
     }
 
     private void checkAccounts(Access access, Path base) {
         if (access.operator() != null) {
             checkOwnedExtra(KnownSettings.TOP, access.operator().extra(), Set.of(), base.child("operator"));
         }
-        base.child("accounts").each(access.accounts(), (account, path) -> {
+        base.child("accounts").forEachItem(access.accounts(), (account, path) -> {
             Set<String> generated = generatedSettings(account);
 
-            checkOwnedExtra(account.global() ? "authorization" : "account", account.extra(), generated, path);
+            checkOwnedExtra(account.isGlobal() ? "authorization" : "account", account.extra(), generated, path);
             Path jetstream = path.child("extra").child("jetstream");
             checkKnownToVersion("account_jetstream", account.extra().block("jetstream"), jetstream);
-            path.child("users").each(account.users(), (user, userPath) -> {
+            path.child("users").forEachItem(account.users(), (user, userPath) -> {
                 checkOwnedExtra("user", user.extra(), generatedSettings(user), userPath);
             });
         });
@@ -163,7 +166,7 @@ record ExtraRules(
         if (!account.mappings().isEmpty()) {
             generated.add("mappings");
         }
-        if (account.global()) {
+        if (account.isGlobal()) {
             generated.addAll(List.of("user", "password", "token"));
         }
         return generated;
@@ -193,8 +196,8 @@ record ExtraRules(
     }
 
     /** Resolves case and synonyms to the name that the tables of settings use. */
-    private static String canonicalName(String block, Setting.Named setting) {
-        return KnownSettings.usual(block, setting.name().toLowerCase(Locale.ROOT));
+    private static String canonicalName(String block, Setting.Entry setting) {
+        return KnownSettings.canonicalName(block, setting.name().toLowerCase(Locale.ROOT));
     }
 
     private void checkServerExtra(ServerSettings settings, Path path) {
@@ -202,11 +205,13 @@ record ExtraRules(
         checkKnownToVersion(KnownSettings.TOP, settings.extra(), extra);
         checkValueTypes(KnownSettings.TOP, settings.extra(), extra);
         checkSyntax(settings.extra(), extra);
-        for (Setting.Named entry : settings.extra().entries()) {
+        for (Setting.Entry entry : settings.extra().entries()) {
             String name = canonicalName(KnownSettings.TOP, entry);
-            if (GeneratedSettings.has(KnownSettings.TOP, name) && !name.equals(INCLUDE) && !isLeftToExtra(name, name)) {
+            if (GeneratedSettings.isGenerated(KnownSettings.TOP, name)
+                    && !name.equals(INCLUDE)
+                    && !isLeftToExtra(name, name)) {
                 reportCollision(entry.name(), extra.child(entry.name()));
-            } else if (GeneratedSettings.block(name)) {
+            } else if (GeneratedSettings.isGeneratedBlock(name)) {
                 checkGeneratedBlock(name, entry, extra.child(entry.name()));
             }
         }
@@ -231,12 +236,12 @@ record ExtraRules(
             return;
         }
         boolean topLevel = block.equals(KnownSettings.TOP);
-        for (Setting.Named entry : settings.entries()) {
+        for (Setting.Entry entry : settings.entries()) {
             String name = entry.name().toLowerCase(Locale.ROOT);
             if (KnownSettings.has(block, name, declared)
                     || !SETTING_NAME.matcher(name).matches()
                     || name.equals(INCLUDE)) {
-                if (topLevel && KnownSettings.lists(name) && entry.value() instanceof Setting.Block inner) {
+                if (topLevel && KnownSettings.isBlockListed(name) && entry.value() instanceof Setting.Block inner) {
                     checkKnownToVersion(name, inner, path.child(entry.name()));
                 }
                 continue;
@@ -246,8 +251,8 @@ record ExtraRules(
                     .map(v -> "nats-server " + v)
                     .orElse("");
             String remedy = since.isEmpty()
-                    ? Nearest.to(name, KnownSettings.names(block, declared))
-                            .map(near -> "Did you mean " + Messages.of(near) + "?")
+                    ? NameSuggester.findClosest(name, KnownSettings.names(block, declared))
+                            .map(near -> "Did you mean " + Messages.quote(near) + "?")
                             .orElse("Remove it.")
                     : "Remove it, or run " + since + ".";
             String availability = since.isEmpty() ? "" : "; " + since + " has it";
@@ -263,7 +268,7 @@ record ExtraRules(
      * Reports values of the wrong type, such as the string {@code no} for a boolean, which keep a server from starting.
      */
     private void checkValueTypes(String block, Setting.Block settings, Path path) {
-        for (Setting.Named entry : settings.entries()) {
+        for (Setting.Entry entry : settings.entries()) {
             String name = canonicalName(block, entry);
             if (block.equals(KnownSettings.TOP) && entry.value() instanceof Setting.Block inner) {
                 checkValueTypes(name, inner, path.child(entry.name()));
@@ -279,7 +284,7 @@ record ExtraRules(
     }
 
     /** Checks extra settings that are merged into a generated block, such as {@code cluster}. */
-    private void checkGeneratedBlock(String block, Setting.Named entry, Path path) {
+    private void checkGeneratedBlock(String block, Setting.Entry entry, Path path) {
         if (!(entry.value() instanceof Setting.Block inner) || !entry.name().equals(block)) {
             diagnostics.add(Code.TP108, path.key(), """
                     The extra setting `%s` would replace the generated block `%s`.
@@ -293,7 +298,7 @@ record ExtraRules(
                 && servers.stream()
                         .filter(s -> s.extra().get("mqtt") != null)
                         .noneMatch(s -> s.ports().byPurpose().containsKey("mqtt"));
-        for (Setting.Named innerEntry : inner.entries()) {
+        for (Setting.Entry innerEntry : inner.entries()) {
             String name = canonicalName(block, innerEntry);
             boolean notGenerated = switch (name) {
                 case "remotes" -> isLeafnodes && !remotesConflict;
@@ -301,7 +306,7 @@ record ExtraRules(
                 case ADVERTISE -> isLeftToExtra(ADVERTISE, block);
                 default -> false;
             };
-            if (GeneratedSettings.has(block, name) && !mqttWithoutPort && !notGenerated) {
+            if (GeneratedSettings.isGenerated(block, name) && !mqttWithoutPort && !notGenerated) {
                 reportCollision(entry.name() + "." + innerEntry.name(), path.child(innerEntry.name()));
             }
         }
@@ -315,8 +320,8 @@ record ExtraRules(
     }
 
     private void checkSyntax(Setting value, Path path) {
-        if (value instanceof Setting.Many many) {
-            path.each(many.items(), this::checkSyntax);
+        if (value instanceof Setting.Sequence many) {
+            path.forEachItem(many.items(), this::checkSyntax);
         } else if (value instanceof Setting.Literal literal) {
             checkNumber(literal.value(), path);
         } else if (value instanceof Setting.Variable variable
@@ -331,10 +336,10 @@ record ExtraRules(
         }
     }
 
-    private void checkEntrySyntax(Setting.Named entry, Path path, Set<String> seenNames) {
+    private void checkEntrySyntax(Setting.Entry entry, Path path, Set<String> seenNames) {
         String name = entry.name().toLowerCase(Locale.ROOT);
         if (MAPPINGS.contains(name) && entry.value() instanceof Setting.Block mappings) {
-            for (Setting.Named mapping : mappings.entries()) {
+            for (Setting.Entry mapping : mappings.entries()) {
                 if (mapping.name().indexOf('"') >= 0 || mapping.name().chars().anyMatch(Character::isISOControl)) {
                     diagnostics.add(Code.TP109, path.child(mapping.name()).key(), """
                             nats-server cannot read the subject `%s`.
@@ -359,9 +364,9 @@ record ExtraRules(
                     Keep one of the two.""", entry.name());
         }
         boolean isPlainText = entry.value() instanceof Setting.Text text
-                ? !Secrets.plainlyPublic(entry.name(), text.value())
+                ? !Secrets.isPublicValue(entry.name(), text.value())
                 : entry.value() instanceof Setting.Literal;
-        if (isPlainText && Secrets.namesSecret(entry.name())) {
+        if (isPlainText && Secrets.isSecretKey(entry.name())) {
             diagnostics.add(Code.AC105, path, """
                     The extra setting `%s` holds a secret in plain text.
 
@@ -400,11 +405,12 @@ record ExtraRules(
 
     /** Reports a server whose route authorization differs from that of the others; it would never join the cluster. */
     private void checkRouteAuthorization(ClusterModel cluster) {
-        Stream<Setting.Block> authorizations = cluster.all().flatMap(s -> Stream.ofNullable(RouteLogin.of(s)));
+        Stream<Setting.Block> authorizations = cluster.all().flatMap(s -> Stream.ofNullable(RouteAuthorization.of(s)));
         authorizations
                 .findFirst()
                 .flatMap(first -> cluster.all()
-                        .filter(s -> !first.equals(RouteLogin.of(s)) || RouteLogin.variable(s) == null)
+                        .filter(s ->
+                                !first.equals(RouteAuthorization.of(s)) || RouteAuthorization.routesVariable(s) == null)
                         .findFirst())
                 .ifPresent(server -> diagnostics.add(Code.TP109, server.path(), """
                         The routes of `%s` cannot log in to the other servers, so it never joins the cluster.

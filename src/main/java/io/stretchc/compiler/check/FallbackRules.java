@@ -69,11 +69,11 @@ final class FallbackRules implements Rule {
      */
     private static void checkSpareServers(ResolvedTopology topology, Diagnostics diagnostics) {
         Topology source = topology.source();
-        Path.ROOT.child("placements").each(source.placements(), (placement, placementPath) -> {
+        Path.ROOT.child("placements").forEachItem(source.placements(), (placement, placementPath) -> {
             Path path = placementPath.child("fallbacks");
-            path.each(placement.fallbacks(), (name, namePath) -> {
+            path.forEachItem(placement.fallbacks(), (name, namePath) -> {
                 Optional<Placement> withSameTags = source.placement(name)
-                        .filter(f -> !name.equals(placement.name()) && Tag.same(f.tags(), placement.tags()));
+                        .filter(f -> !name.equals(placement.name()) && Tag.areEquivalent(f.tags(), placement.tags()));
                 if (withSameTags.isPresent()) {
                     diagnostics.add(Code.PL114, namePath, """
                             The fallback `%s` of `%s` asks for the same tags, %s, so it has the same servers.
@@ -103,7 +103,7 @@ final class FallbackRules implements Rule {
             if (unclear || topology.backbone().voters().stream().anyMatch(ServerModel::doubtful)) {
                 return; // Other rules report the cause.
             }
-            path.each(placement.fallbacks(), (name, namePath) -> {
+            path.forEachItem(placement.fallbacks(), (name, namePath) -> {
                 topology.source().placement(name).ifPresent(f -> checkFallbackIsUseful(f, namePath, diagnostics));
             });
             List<ServerName> lost = candidates.matching().stream()
@@ -126,7 +126,7 @@ final class FallbackRules implements Rule {
             int count = fallbackServers.maxReplicas();
             List<String> tags = placement.tags();
             boolean spare = fallbackServers.matching().stream().anyMatch(this::canTakeTemporaryTags);
-            if (count < replicas && !spare && !Tag.same(fallback.tags(), tags)) {
+            if (count < replicas && !spare && !Tag.areEquivalent(fallback.tags(), tags)) {
                 int index = topology.source().placements().indexOf(fallback);
                 var link = new Link(Path.ROOT.child("placements").at(index), "the fallback");
                 diagnostics.add(Code.PL113, path, link, """
@@ -143,7 +143,7 @@ final class FallbackRules implements Rule {
                     .filter(source -> !Tag.matches(server.tags(), List.of(source)))
                     .toList();
             return !missingTags.isEmpty()
-                    && missingTags.stream().allMatch(source -> Tag.lendable(source, candidates.uniquePrefix()))
+                    && missingTags.stream().allMatch(source -> Tag.canBeTemporary(source, candidates.uniquePrefix()))
                     && !PlacementCandidates.uniqueValues(server, candidates.uniquePrefix())
                             .isEmpty();
         }

@@ -47,7 +47,7 @@ final class LeafRules implements Rule {
         }
         checkDomain(topology, diagnostics);
         for (ClusterModel leaf : topology.leafClusters()) {
-            leaf.path().child("remotes").each(leaf.remotes(), (remote, path) -> {
+            leaf.path().child("remotes").forEachItem(leaf.remotes(), (remote, path) -> {
                 if (operatorMode && remote.credsFile() == null) {
                     diagnostics.add(Code.NW106, path, """
                             The backbone takes its accounts from an operator and refuses the leaf cluster `%s`, whose
@@ -115,7 +115,7 @@ final class LeafRules implements Rule {
     /** Reports a leaf connection with TLS at one end only, which is never established (all versions). */
     private static void checkTlsOnBothEnds(
             ClusterModel leaf, ClusterModel.LeafRemote remote, Tls backboneTls, Path path, Diagnostics diagnostics) {
-        boolean backboneUsesTls = backboneTls.of("leaf") != null;
+        boolean backboneUsesTls = backboneTls.forKind("leaf") != null;
         if (remote.tls() != backboneUsesTls) {
             String remedy = backboneUsesTls
                     ? "Add `tls: true` here, and `tls.leaf` to the leaf cluster."

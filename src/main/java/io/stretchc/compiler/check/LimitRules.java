@@ -46,6 +46,6 @@ final class LimitRules implements Rule {
     }
 
     private static long bytesOrDefault(@Nullable Bytes declared, long defaultBytes) {
-        return Bytes.limit(declared) == 0 ? defaultBytes : Bytes.limit(declared);
+        return Bytes.limitOrZero(declared) == 0 ? defaultBytes : Bytes.limitOrZero(declared);
     }
 }

@@ -2,11 +2,11 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.AccountSpec.Mapping;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ServerFact;
 import java.util.Arrays;
@@ -34,7 +34,7 @@ record MappingRules(ServerVersion version, Diagnostics diagnostics) {
             topology.clusters()
                     .forEach(c -> c.settingsPath()
                             .child("accounts")
-                            .each(
+                            .forEachItem(
                                     c.access().accounts(),
                                     (a, path) -> rules.checkMappings(a.mappings(), path.child("mappings"))));
         }
@@ -104,7 +104,7 @@ record MappingRules(ServerVersion version, Diagnostics diagnostics) {
             if (function.matches()) {
                 String name = function.group(1).toLowerCase(Locale.ROOT);
                 if (!KnownSettings.has("mapping", name, version)) {
-                    return "nats-server " + version + " has no function " + Messages.of(name);
+                    return "nats-server " + version + " has no function " + Messages.quote(name);
                 }
                 used.addAll(referencedWildcards(name, function.group(2)));
             } else if (index.matches()) {

@@ -5,11 +5,11 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Messages;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -42,24 +42,27 @@ final class NameRules implements Rule {
             checkAccounts(cluster, diagnostics);
         }
         if (source.gateway() != null) {
-            Path.ROOT.child("gateway").child("clusters").each(source.gateway().clusters(), (cluster, path) -> {
-                clusters.register(Code.TP110, cluster.name(), path.child("name"));
-            });
+            Path.ROOT
+                    .child("gateway")
+                    .child("clusters")
+                    .forEachItem(source.gateway().clusters(), (cluster, path) -> {
+                        clusters.register(Code.TP110, cluster.name(), path.child("name"));
+                    });
         }
         var sites = new NameRegistry(diagnostics, "site", SITE_NAME, PLAIN_NAME_REMEDY);
-        Path.ROOT.child("sites").each(source.sites(), (site, path) -> {
+        Path.ROOT.child("sites").forEachItem(source.sites(), (site, path) -> {
             sites.register(Code.TP101, site.name().text(), path.child("name"));
         });
         var placements = new NameRegistry(diagnostics, "placement", ANY_NAME, "");
-        Path.ROOT.child("placements").each(source.placements(), (placement, path) -> {
+        Path.ROOT.child("placements").forEachItem(source.placements(), (placement, path) -> {
             placements.register(Code.TP101, placement.name().text(), path.child("name"));
         });
         String streamRemedy = "Use letters, digits, `_` and `-`; a stream's name is one token of its API subjects.";
         var streams = new NameRegistry(diagnostics, "stream", STREAM_NAME, streamRemedy);
-        Path.ROOT.child("streams").each(source.streams(), (stream, path) -> {
+        Path.ROOT.child("streams").forEachItem(source.streams(), (stream, path) -> {
             String name = stream.name().text();
             streams.checkSyntax(name, path.child("name"));
-            String message = Messages.text("""
+            String message = Messages.format("""
                     The stream `%s` of account `%s` is declared twice.""", name, stream.account());
             streams.registerUnique(Code.TP101, stream.account() + " " + name, path.child("name"), message);
         });
@@ -75,7 +78,7 @@ final class NameRules implements Rule {
             Path path = server.path().child("name");
             boolean isNew = server.role() != Role.REPLACEMENT
                     ? names.register(Code.TP101, name, path)
-                    : names.registerUnique(Code.TP101, name, path, Messages.text("""
+                    : names.registerUnique(Code.TP101, name, path, Messages.format("""
                             The name `%s`, which a replacement of this server would have, belongs to another server.
                             """, name));
             if (!isNew || name.isEmpty()) {
@@ -109,10 +112,10 @@ final class NameRules implements Rule {
         var names = new NameRegistry(diagnostics, "account", ACCOUNT_NAME, PLAIN_NAME_REMEDY);
         var users = new NameRegistry(diagnostics, "user", ANY_NAME, "");
         var contexts = new NameRegistry(diagnostics, "context", ANY_NAME, "");
-        cluster.settingsPath().child("accounts").each(cluster.access().accounts(), (account, accountPath) -> {
+        cluster.settingsPath().child("accounts").forEachItem(cluster.access().accounts(), (account, accountPath) -> {
             String name = account.name().text();
             Path path = accountPath.child("name");
-            if (!(name.equals("$SYS") && account.system()) && !account.global()) {
+            if (!(name.equals("$SYS") && account.system()) && !account.isGlobal()) {
                 names.checkSyntax(name, path);
             }
             if (name.contains(".")) {
@@ -122,7 +125,7 @@ final class NameRules implements Rule {
                         Use `_` or `-` instead.""", name);
             }
             names.registerUnique(Code.TP101, name, path, names.duplicateMessage(name));
-            accountPath.child("users").each(account.users(), (user, userPath) -> {
+            accountPath.child("users").forEachItem(account.users(), (user, userPath) -> {
                 users.register(Code.TP101, user.user(), userPath.child("user"));
                 users.register(Code.TP101, user.nkey(), userPath.child("nkey"));
                 String context = user.context() == null ? null : user.context().name();
@@ -154,7 +157,7 @@ final class NameRules implements Rule {
         }
 
         String duplicateMessage(String name) {
-            return "The " + kind + " " + Messages.of(name) + " is declared twice.";
+            return "The " + kind + " " + Messages.quote(name) + " is declared twice.";
         }
 
         /** Returns whether the name is new; otherwise reports it, with a link to its first declaration. */

@@ -34,7 +34,7 @@ record PlacementCandidates(
     static PlacementCandidates of(ClusterModel cluster, @Nullable Placement placement) {
         List<String> tags = placement == null ? List.of() : placement.tags();
         String prefix = cluster.uniqueTag().prefix();
-        boolean unique = tags.stream().noneMatch(t -> Tag.disablesUnique(t, prefix));
+        boolean unique = tags.stream().noneMatch(t -> Tag.disablesUniqueness(t, prefix));
         List<ServerModel> matching = cluster.voters().stream()
                 .filter(s -> s.doubtful() || Tag.matches(s.tags(), tags))
                 .toList();
@@ -53,7 +53,7 @@ record PlacementCandidates(
         return prefix.isEmpty()
                 ? List.of(server.name().text())
                 : server.tags().stream()
-                        .map(Tag::fold)
+                        .map(Tag::normalize)
                         .filter(t -> Tag.isUnique(t, prefix))
                         .distinct()
                         .toList();

@@ -4,7 +4,6 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
@@ -14,6 +13,7 @@ import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,14 +37,14 @@ final class PlacementRules implements Rule {
         }
         var byPlacement = new HashMap<@Nullable PlacementName, PlacementCandidates>();
         byPlacement.put(null, PlacementCandidates.of(topology.backbone(), null));
-        Path.ROOT.child("placements").each(source.placements(), (placement, path) -> {
+        Path.ROOT.child("placements").forEachItem(source.placements(), (placement, path) -> {
             if (!topology.doubts().hasErrorWithin(path)) {
                 var candidates = PlacementCandidates.of(topology.backbone(), placement);
                 byPlacement.putIfAbsent(placement.name(), candidates);
                 checkPlacement(placement, candidates, topology, path, diagnostics);
             }
         });
-        Path.ROOT.child("streams").each(source.streams(), (stream, path) -> {
+        Path.ROOT.child("streams").forEachItem(source.streams(), (stream, path) -> {
             PlacementCandidates candidates = byPlacement.get(stream.placement());
             if (candidates != null) {
                 checkStream(stream, candidates, source, path, diagnostics);
@@ -52,7 +52,7 @@ final class PlacementRules implements Rule {
         });
         Path.ROOT
                 .child("sites")
-                .each(
+                .forEachItem(
                         source.sites(),
                         (site, path) -> checkStreamQuorumAfterSiteLoss(source, byPlacement, site, path, diagnostics));
     }
@@ -73,12 +73,12 @@ final class PlacementRules implements Rule {
             int surviving = stream.replicas() - candidates.maxReplicasIn(site.name());
             boolean odd = stream.replicas() % 2 == 1; // An even number of replicas is reported as PL110.
             if (odd && surviving > 0 && surviving <= stream.replicas() / 2) {
-                withoutQuorum.add(
-                        Messages.of(stream.name()) + " keeps " + surviving + " of " + stream.replicas() + " replicas");
+                withoutQuorum.add(Messages.quote(stream.name()) + " keeps " + surviving + " of " + stream.replicas()
+                        + " replicas");
             }
         }
         if (!withoutQuorum.isEmpty() && source.sites().size() > 1) {
-            String examples = Messages.some(withoutQuorum, MAX_STREAMS_NAMED, MAX_STREAMS_NAMED);
+            String examples = Messages.joinAbbreviated(withoutQuorum, MAX_STREAMS_NAMED, MAX_STREAMS_NAMED);
             diagnostics.add(Code.PL116, path.child("name"), """
                     The loss of site `%s` can stop %s [stream|streams]: %s.
 
@@ -93,7 +93,7 @@ final class PlacementRules implements Rule {
             for (ServerModel server : cluster.servers()) {
                 List<String> values = PlacementCandidates.uniqueValues(server, prefix);
                 if (server.votes() && values.isEmpty() && !server.doubtful()) {
-                    String effect = cluster.lone()
+                    String effect = cluster.isStandalone()
                             ? ". It runs alone, where unique tags do nothing"
                             : ", so no stream is ever placed on it";
                     diagnostics.add(Code.PL101, server.path(), """
@@ -127,8 +127,8 @@ final class PlacementRules implements Rule {
             Path path,
             Diagnostics diagnostics) {
         String prefix = topology.backbone().uniqueTag().prefix();
-        path.child("tags").each(placement.tags(), (tag, tagPath) -> {
-            if (Tag.disablesUnique(tag, prefix)) {
+        path.child("tags").forEachItem(placement.tags(), (tag, tagPath) -> {
+            if (Tag.disablesUniqueness(tag, prefix)) {
                 diagnostics.add(Code.PL102, tagPath, """
                         The placement tag `%s` starts with the unique prefix `%s`, which silently disables the unique
                         tag for its streams.
@@ -164,7 +164,7 @@ final class PlacementRules implements Rule {
             StreamSpec stream, PlacementCandidates candidates, Topology source, Path path, Diagnostics diagnostics) {
         Path replicasPath = path.child("replicas");
         int matching = candidates.matching().size();
-        String ofPlacement = stream.placement() == null ? "" : " of placement " + Messages.of(stream.placement());
+        String ofPlacement = stream.placement() == null ? "" : " of placement " + Messages.quote(stream.placement());
         if (stream.replicas() > 1 && stream.replicas() % 2 == 0) {
             diagnostics.add(Code.PL110, replicasPath, """
                     The stream `%s` has %s replicas, but survives no more losses than with %s.
@@ -223,12 +223,12 @@ final class PlacementRules implements Rule {
     }
 
     private static String describeShortage(StreamSpec stream, int matching) {
-        String servers = "only " + Messages.count(matching, "JetStream server");
+        String servers = "only " + Messages.formatCount(matching, "JetStream server");
         if (stream.placement() == null) {
             return (matching == 1 ? "there is " : "there are ") + servers;
         }
         return servers + (matching == 1 ? " has" : " have") + " the tags of placement "
-                + Messages.of(stream.placement());
+                + Messages.quote(stream.placement());
     }
 
     /** Reports a stream whose replicas are, or may end up, all in one site. */
@@ -295,7 +295,7 @@ final class PlacementRules implements Rule {
     private static void checkTagsAreLowerCase(ResolvedTopology topology, Diagnostics diagnostics) {
         topology.clusters()
                 .forEach(c -> checkLowerCase(c.uniqueTag().prefix(), c.path().child("unique_tag"), diagnostics));
-        diagnostics.document().texts((key, path, text) -> {
+        diagnostics.document().visitScalars((key, path, text) -> {
             if (TAG_KEYS.contains(key)) {
                 checkLowerCase(text, path, diagnostics);
             }
@@ -303,11 +303,11 @@ final class PlacementRules implements Rule {
     }
 
     private static void checkLowerCase(String tag, Path path, Diagnostics diagnostics) {
-        if (!Tag.fold(tag).equals(tag)) {
+        if (!Tag.normalize(tag).equals(tag)) {
             diagnostics.add(Code.PL108, path, """
                     nats-server reads the tag `%s` as `%s`.
 
-                    Write `%s`.""", tag, Tag.fold(tag), Tag.fold(tag));
+                    Write `%s`.""", tag, Tag.normalize(tag), Tag.normalize(tag));
         }
     }
 }

@@ -5,11 +5,11 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,11 +71,11 @@ final class PortRules implements Rule {
         ServerModel server = current.server();
         boolean sameServer = other.server().path().equals(server.path());
         String holder =
-                sameServer ? "the same server" : Messages.of(other.server().name());
+                sameServer ? "the same server" : Messages.quote(other.server().name());
         boolean sameHostName = server.host().equalsIgnoreCase(other.server().host());
         String where = sameHostName || machine.equals(Machines.LOOPBACK)
-                ? " on host " + Messages.of(server.host())
-                : ", which listens on the same machine " + Messages.of(machine);
+                ? " on host " + Messages.quote(server.host())
+                : ", which listens on the same machine " + Messages.quote(machine);
         var link = new Link(other.path(), "the other port");
         String use = current.purpose() + " port " + port;
         Optional<ServerModel> wildcard = Stream.of(other.server(), server)
@@ -123,8 +123,8 @@ final class PortRules implements Rule {
         if (other != null && !server.name().text().isEmpty() && !isDuplicateName(server, other)) {
 
             boolean standIn = server.role() == Role.STAND_IN;
-            String subject = (standIn ? "stand-in for " : "server ") + Messages.of(server.name());
-            String host = Messages.of(server.host()) + (standIn ? "; a stand-in must start empty" : "");
+            String subject = (standIn ? "stand-in for " : "server ") + Messages.quote(server.name());
+            String host = Messages.quote(server.host()) + (standIn ? "; a stand-in must start empty" : "");
             var holder = new Link(other.path(), "the other server");
             Path path = server.path().child("store_dir");
             diagnostics.add(Code.NW105, path, holder, """
@@ -149,12 +149,12 @@ final class PortRules implements Rule {
                 The server `%s` has no gateway port, but the topology declares gateways.
 
                 Add `ports.gateway` on every server of the cluster.""", s.name()));
-        Path.ROOT.child("leaf_clusters").each(topology.source().leafClusters(), (leaf, leafPath) -> {
-            leafPath.child("remotes").each(leaf.remotes(), (remote, path) -> {
+        Path.ROOT.child("leaf_clusters").forEachItem(topology.source().leafClusters(), (leaf, leafPath) -> {
+            leafPath.child("remotes").forEachItem(leaf.remotes(), (remote, path) -> {
                 List<SiteName> sites = remote.sites();
                 if (backbone.servers().stream()
                         .noneMatch(s -> s.ports().leaf() != null && (sites.isEmpty() || sites.contains(s.site())))) {
-                    String where = (sites.size() == 1 ? " in site " : " in the sites ") + Messages.all(sites);
+                    String where = (sites.size() == 1 ? " in site " : " in the sites ") + Messages.quoteAll(sites);
                     String inSites = sites.isEmpty() ? "" : where;
                     diagnostics.add(Code.NW102, path, """
                             The leaf cluster `%s` finds no server of the backbone with a leaf port%s.

@@ -5,7 +5,6 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ServerName;
@@ -14,6 +13,7 @@ import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
 import java.util.Collections;
@@ -56,8 +56,8 @@ final class QuorumRules implements Rule {
     private static void checkVoterCount(ClusterModel cluster, Diagnostics diagnostics) {
         int voters = cluster.voters().size();
         Path path = cluster.path().child("name");
-        String group = "The meta group" + (cluster.name().isEmpty() ? "" : " of " + Messages.of(cluster.name()));
-        if (voters == 1 && cluster.lone()) {
+        String group = "The meta group" + (cluster.name().isEmpty() ? "" : " of " + Messages.quote(cluster.name()));
+        if (voters == 1 && cluster.isStandalone()) {
             ServerName only = cluster.servers().get(0).name();
             diagnostics.add(Code.QM105, path, """
                     The cluster `%s` consists of one server, `%s`, which is compiled to run without a meta group:
@@ -86,7 +86,7 @@ final class QuorumRules implements Rule {
                     %s has %s voters and survives the loss of %s of them, the same number as %s voters would.
 
                     Add a voter, ideally in a third site, or remove one.
-                    """, group, voters, Quorum.margin(voters), voters - 1);
+                    """, group, voters, Quorum.faultTolerance(voters), voters - 1);
         }
     }
 
@@ -98,7 +98,7 @@ final class QuorumRules implements Rule {
         int voters = backbone.voters().size();
         int others = backbone.gateway() == null
                 ? 0
-                : backbone.gateway().others(backbone.name()).size();
+                : backbone.gateway().remotesExcept(backbone.name()).size();
         if (others > 0 && voters > 0) {
             diagnostics.add(Code.QM107, Path.ROOT.child("gateway"), """
                     The meta group spans `%s` and %s other [cluster|clusters], even if each has a domain of its own.
@@ -130,7 +130,7 @@ final class QuorumRules implements Rule {
         if (version == null) {
             return;
         }
-        var coverage = RecoveryReserves.against(topology.backbone(), site.name(), version);
+        var coverage = StandbyCoverage.forLossOf(topology.backbone(), site.name(), version);
         int lost = coverage.lost().size();
         int needed = Quorum.of(coverage.members());
         Path path = Path.ROOT.child("sites").at(index).child("name");
@@ -174,8 +174,8 @@ final class QuorumRules implements Rule {
      * not count.
      */
     private static void reportIneffectiveArbiters(
-            ResolvedTopology topology, RecoveryReserves coverage, Diagnostics diagnostics) {
-        Path path = topology.backbone().reserves(Role.ARBITER).stream()
+            ResolvedTopology topology, StandbyCoverage coverage, Diagnostics diagnostics) {
+        Path path = topology.backbone().standbys(Role.ARBITER).stream()
                 .filter(a -> !coverage.site().equals(a.site()))
                 .findFirst()
                 .map(a -> a.path().child("name"))
@@ -191,7 +191,7 @@ final class QuorumRules implements Rule {
                 %s""", count, coverage.version(), coverage.site(), cause, remedyForArbiters(coverage));
     }
 
-    private static String remedyForArbiters(RecoveryReserves coverage) {
+    private static String remedyForArbiters(StandbyCoverage coverage) {
         String remove = (coverage.arbiters() == 1 ? "Remove it, or keep it" : "Remove them, or keep them")
                 + " for `stretchc plan --stop` and accept QM104; ";
         if (Technique.RESCUE.worksOn(coverage.version())) {
@@ -207,7 +207,7 @@ final class QuorumRules implements Rule {
      * host.
      */
     private static void checkStandbys(ResolvedTopology topology, Diagnostics diagnostics) {
-        for (ServerModel standby : topology.backbone().reserves()) {
+        for (ServerModel standby : topology.backbone().standbys()) {
             if (standby.role().votesOnly() && !standby.votes()) {
                 String kind = standby.role() == Role.ARBITER ? "arbiter" : "stand-in for";
                 diagnostics.add(Code.QM106, standby.path().child("jetstream"), """
@@ -216,9 +216,9 @@ final class QuorumRules implements Rule {
                         Remove `jetstream: false`.""", kind, standby.name());
             }
         }
-        if (topology.source().lifecycle().onePerHost()) {
-            Optional<ServerModel> onSharedHost = topology.backbone().reserves().stream()
-                    .filter(topology.backbone()::besideAnother)
+        if (topology.source().lifecycle().assumesOneServerPerHost()) {
+            Optional<ServerModel> onSharedHost = topology.backbone().standbys().stream()
+                    .filter(topology.backbone()::sharesHost)
                     .findFirst();
             if (onSharedHost.isPresent()) {
                 ServerModel standby = onSharedHost.get();

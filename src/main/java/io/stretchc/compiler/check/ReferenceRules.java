@@ -5,14 +5,14 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UserSpec;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,9 +37,9 @@ final class ReferenceRules implements Rule {
             }
             String declared = suggestions.isEmpty()
                     ? "Declare it, or remove the reference."
-                    : "Declare it, or name one of " + Messages.all(suggestions) + ".";
-            String remedy = Nearest.to(name, suggestions)
-                    .map(n -> "Did you mean " + Messages.of(n) + "?")
+                    : "Declare it, or name one of " + Messages.quoteAll(suggestions) + ".";
+            String remedy = NameSuggester.findClosest(name, suggestions)
+                    .map(n -> "Did you mean " + Messages.quote(n) + "?")
                     .orElse(declared);
             diagnostics.add(Code.TP105, path, """
                     There is no %s `%s`.
@@ -77,7 +77,7 @@ final class ReferenceRules implements Rule {
                     incomplete));
             users.add(new DeclaredNames("user", clusterUsers.map(UserSpec::id).toList(), incomplete));
         }
-        diagnostics.document().texts((key, path, text) -> {
+        diagnostics.document().visitScalars((key, path, text) -> {
             DeclaredNames known = switch (key) {
                 case "account", "accounts" -> accounts.get(clusterIndex(path));
                 case "no_auth_user" -> users.get(clusterIndex(path));
@@ -105,10 +105,10 @@ final class ReferenceRules implements Rule {
         var withoutStandIn = new LinkedHashSet<>(servers.keySet());
         // An arbiter can have a stand-in too: if it was running when its site was lost, it is a peer like any server.
         topology.backbone()
-                .reserves(Role.ARBITER)
+                .standbys(Role.ARBITER)
                 .forEach(s -> servers.putIfAbsent(s.name().text(), s));
         var known = new DeclaredNames("server", servers.keySet(), topology.membersUnclear(topology.backbone()));
-        List<ServerModel> standIns = topology.backbone().reserves(Role.STAND_IN);
+        List<ServerModel> standIns = topology.backbone().standbys(Role.STAND_IN);
         standIns.forEach(r -> withoutStandIn.remove(r.name().text()));
         Map<String, Path> firstDeclarations = new HashMap<>();
         for (ServerModel standIn : standIns) {

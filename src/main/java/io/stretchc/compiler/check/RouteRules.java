@@ -102,7 +102,7 @@ final class RouteRules implements Rule {
         GatewaySpec gateway = cluster.gateway();
         return gateway == null
                 ? 0
-                : gateway.others(cluster.name()).stream()
+                : gateway.remotesExcept(cluster.name()).stream()
                         .mapToInt(c -> c.hosts().size())
                         .sum();
     }

@@ -81,7 +81,7 @@ public final class RuleSet {
 
     /** Reports the entries of {@code accept} that have no effect. */
     private static void checkAcceptList(ResolvedTopology topology, List<Diagnostic> accepted, Diagnostics diagnostics) {
-        Path.ROOT.child("accept").each(topology.source().accepted(), (name, entry) -> {
+        Path.ROOT.child("accept").forEachItem(topology.source().accepted(), (name, entry) -> {
             Path path = entry.child("code");
             boolean used = accepted.stream().anyMatch(d -> d.code().name().equals(name));
             if (used

@@ -2,9 +2,8 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.compiler.resolve.StoreRoom;
+import io.stretchc.compiler.resolve.StoreCapacity;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
@@ -15,6 +14,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Messages;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,11 +48,11 @@ final class StorageRules implements Rule {
      */
     private static void checkUnboundedStreams(ResolvedTopology topology, Diagnostics diagnostics) {
         boolean storesAreLimited = topology.backbone().voters().stream()
-                .anyMatch(s -> Bytes.limit(s.limits().maxFileStore()) > 0);
+                .anyMatch(s -> Bytes.limitOrZero(s.limits().maxFileStore()) > 0);
         if (!storesAreLimited) {
             return;
         }
-        Path.ROOT.child("streams").each(topology.source().streams(), (stream, path) -> {
+        Path.ROOT.child("streams").forEachItem(topology.source().streams(), (stream, path) -> {
             StreamSpec.Config config = stream.config();
             boolean bounded = Stream.of(
                             config.mirror(),
@@ -77,7 +77,7 @@ final class StorageRules implements Rule {
      */
     private static void checkAccountLimitsFitServers(ResolvedTopology topology, Diagnostics diagnostics) {
         List<Long> storeLimits = topology.backbone().voters().stream()
-                .map(s -> Bytes.limit(s.limits().maxFileStore()))
+                .map(s -> Bytes.limitOrZero(s.limits().maxFileStore()))
                 .toList();
         boolean hasUnlimitedStore = storeLimits.contains(0L);
         if (hasUnlimitedStore) {
@@ -87,8 +87,8 @@ final class StorageRules implements Rule {
         long promised = 0;
         List<AccountSpec> accounts = topology.source().access().accounts();
         for (int i = 0; i < accounts.size(); i++) {
-            long accountLimit = Bytes.limit(accounts.get(i).jetstream().maxFile());
-            promised = topology.backbone().lone() ? promised + accountLimit : accountLimit;
+            long accountLimit = Bytes.limitOrZero(accounts.get(i).jetstream().maxFile());
+            promised = topology.backbone().isStandalone() ? promised + accountLimit : accountLimit;
             if (promised > totalCapacity) {
                 Path path = Path.ROOT.child("accounts").at(i).child("jetstream").child("max_file");
                 diagnostics.add(Code.ST107, path, """
@@ -112,23 +112,23 @@ final class StorageRules implements Rule {
         List<ServerModel> survivors = topology.backbone().voters().stream()
                 .filter(s -> lost == null || !lost.equals(s.site()))
                 .toList();
-        var capacity = new StoreRoom(survivors);
+        var capacity = new StoreCapacity(survivors);
         List<StreamSpec> streams = topology.source().streams();
         for (int i = 0; i < streams.size(); i++) {
             StreamSpec stream = streams.get(i);
-            long maxBytes = Bytes.limit(stream.config().maxBytes());
+            long maxBytes = Bytes.limitOrZero(stream.config().maxBytes());
             if (maxBytes == 0 || !stream.config().storage().equals("file")) {
                 continue;
             }
-            List<StoreRoom.Shortage> shortages = findCandidates(topology.source(), stream, survivors)
-                    .map(w -> capacity.take(w, stream.replicas(), maxBytes, List.of()))
+            List<StoreCapacity.Shortage> shortages = findCandidates(topology.source(), stream, survivors)
+                    .map(w -> capacity.reserveReplicas(w, stream.replicas(), maxBytes, List.of()))
                     .orElse(List.of());
             if (!shortages.isEmpty()) {
-                StoreRoom.Shortage shortage = shortages.get(0);
+                StoreCapacity.Shortage shortage = shortages.get(0);
                 List<ServerName> full =
-                        shortages.stream().map(StoreRoom.Shortage::server).toList();
+                        shortages.stream().map(StoreCapacity.Shortage::server).toList();
                 Path path = Path.ROOT.child("streams").at(i).child("max_bytes");
-                String opening = lost == null ? "The" : "When the site " + Messages.of(lost) + " is lost, the";
+                String opening = lost == null ? "The" : "When the site " + Messages.quote(lost) + " is lost, the";
                 Code code = lost == null ? Code.ST107 : Code.ST105;
                 long needed = shortage.needed();
                 diagnostics.add(code, path, """
@@ -147,7 +147,7 @@ final class StorageRules implements Rule {
     private static Optional<List<ServerName>> findCandidates(
             Topology source, StreamSpec stream, List<ServerModel> survivors) {
         var options = new ArrayList<List<ServerName>>();
-        options.add(namesMatching(survivors, s -> Tag.matches(s.tags(), source.tags(stream))));
+        options.add(namesMatching(survivors, s -> Tag.matches(s.tags(), source.placementTags(stream))));
         source.fallbacks(stream.placement())
                 .forEach(f -> options.add(namesMatching(survivors, s -> Tag.matches(s.tags(), f.tags()))));
         source.sites()
@@ -166,7 +166,7 @@ final class StorageRules implements Rule {
      * (2.9.10, 2.12.15, 2.15.1); 2.10.27 can admit one more.
      */
     private static void checkStreamsFitAccounts(Topology source, Diagnostics diagnostics) {
-        Path.ROOT.child("accounts").each(source.access().accounts(), (account, path) -> {
+        Path.ROOT.child("accounts").forEachItem(source.access().accounts(), (account, path) -> {
             checkAccountLimit(source, account, "file", path.child("jetstream").child("max_file"), diagnostics);
             checkAccountLimit(source, account, "memory", path.child("jetstream").child("max_memory"), diagnostics);
         });
@@ -187,7 +187,7 @@ final class StorageRules implements Rule {
                     || !stream.config().storage().equals(storage)) {
                 continue;
             }
-            long maxBytes = Bytes.limit(stream.config().maxBytes());
+            long maxBytes = Bytes.limitOrZero(stream.config().maxBytes());
             reserved = reserved.add(BigInteger.valueOf(maxBytes).multiply(BigInteger.valueOf(stream.replicas())));
             if (maxBytes > 0 && reserved.compareTo(BigInteger.valueOf(limit.count())) > 0) {
                 Path streamPath = Path.ROOT.child("streams").at(i).child("max_bytes");

@@ -2,7 +2,6 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
@@ -10,6 +9,7 @@ import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,12 +18,12 @@ final class StreamRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         List<StreamSpec> streams = topology.source().streams();
-        Path.ROOT.child("streams").each(streams, (stream, path) -> {
+        Path.ROOT.child("streams").forEachItem(streams, (stream, path) -> {
             var config = stream.config();
             if (stream.account().equals(AccountName.GLOBAL)) {
                 checkGlobalAccountHasJetStream(topology.source().access(), path.child("account"), diagnostics);
             }
-            String name = Messages.of(stream.name());
+            String name = Messages.quote(stream.name());
             if (config.mirror() != null) {
                 checkMirror(config, name, path, diagnostics);
             }
@@ -39,7 +39,8 @@ final class StreamRules implements Rule {
                 checkOrigin(config.mirror(), path.child("mirror"), diagnostics);
             }
             path.child("sources")
-                    .each(config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, diagnostics));
+                    .forEachItem(
+                            config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, diagnostics));
             checkDuplicateWindow(config, name, path, diagnostics);
             checkBucketSubjects(stream, path, diagnostics);
             checkMirroredWorkQueue(stream, streams, path, diagnostics);
@@ -64,7 +65,7 @@ final class StreamRules implements Rule {
     }
 
     private static void checkOrigin(StreamSpec.Origin origin, Path path, Diagnostics diagnostics) {
-        String subject = "origin " + Messages.of(origin.name());
+        String subject = "origin " + Messages.quote(origin.name());
         if (origin.filterSubject() != null && origin.hasSubjectTransforms()) {
             reportConflict(
                     path.child("subject_transforms"),
@@ -106,7 +107,7 @@ final class StreamRules implements Rule {
         if (!config.origins().isEmpty()) {
             return;
         }
-        stream.name().bucket().stream().findFirst().ifPresent(subject -> {
+        stream.name().bucketSubjects().stream().findFirst().ifPresent(subject -> {
             if (!config.subjects().contains(subject)) {
                 String key = (name.startsWith("KV_") ? "kv: " : "object: ") + name.substring(name.indexOf('_') + 1);
                 diagnostics.add(Code.ST106, path.child("name"), """
@@ -124,7 +125,7 @@ final class StreamRules implements Rule {
      */
     private static void checkGlobalAccountHasJetStream(Access access, Path path, Diagnostics diagnostics) {
         access.accounts().stream()
-                .filter(a -> !a.system() && !a.global())
+                .filter(a -> !a.system() && !a.isGlobal())
                 .findFirst()
                 .ifPresent(other -> diagnostics.add(Code.AC109, path, """
                         The global account `$G` has no JetStream, since there is the account `%s` too.
@@ -140,7 +141,7 @@ final class StreamRules implements Rule {
             StreamSpec.Config config, String name, Path path, Diagnostics diagnostics) {
         Optional<Age> window = Optional.ofNullable(config.duplicateWindow()).flatMap(Age::parse);
         Optional<Age> age =
-                Optional.ofNullable(config.maxAge()).flatMap(Age::parse).filter(a -> !a.none());
+                Optional.ofNullable(config.maxAge()).flatMap(Age::parse).filter(a -> !a.isZero());
         if (window.isPresent() && age.isPresent() && window.get().compareTo(age.get()) > 0) {
             var link = new Link(path.child("max_age"), "the age");
             diagnostics.add(

@@ -21,14 +21,14 @@ final class SubjectRules implements Rule {
         checkSyntax(diagnostics);
         List<StreamSpec> streams = topology.source().streams();
         Map<AccountName, SubjectTrie<Path>> claimed = new HashMap<>();
-        Path.ROOT.child("streams").each(streams, (stream, path) -> {
+        Path.ROOT.child("streams").forEachItem(streams, (stream, path) -> {
             var trie = claimed.computeIfAbsent(stream.account(), a -> new SubjectTrie<>());
             if (stream.config().subjects().isEmpty()
                     && stream.config().mirror() == null
                     && stream.config().sources().isEmpty()) {
                 claimSubject(stream, stream.name().text(), path.child("name"), trie, diagnostics);
             }
-            path.child("subjects").each(stream.config().subjects(), (subject, subjectPath) -> {
+            path.child("subjects").forEachItem(stream.config().subjects(), (subject, subjectPath) -> {
                 if (isValidSubject(subject)) {
                     checkServerSubjects(stream, subject, subjectPath, diagnostics);
                     claimSubject(stream, subject, subjectPath, trie, diagnostics);
@@ -102,7 +102,7 @@ final class SubjectRules implements Rule {
      * one in permissions, exports or imports (2.9 to 2.15).
      */
     private static void checkSyntax(Diagnostics diagnostics) {
-        diagnostics.document().texts((key, path, text) -> {
+        diagnostics.document().visitScalars((key, path, text) -> {
             switch (key) {
                 case "allow", "deny" -> {
                     if (path.segments().contains("subscribe")) {

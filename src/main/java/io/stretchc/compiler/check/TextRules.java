@@ -2,12 +2,12 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.SourceNode;
 import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
+import io.stretchc.platform.text.Secrets;
 import java.util.List;
 
 /**
@@ -32,7 +32,7 @@ final class TextRules {
                 walk(entry.value(), child, diagnostics);
             }
         } else if (node instanceof Sequence sequence) {
-            path.each(sequence.items(), (item, itemPath) -> walk(item, itemPath, diagnostics));
+            path.forEachItem(sequence.items(), (item, itemPath) -> walk(item, itemPath, diagnostics));
         } else if (node instanceof Scalar scalar) {
             checkValue(scalar.text(), path, diagnostics);
         }
@@ -45,7 +45,7 @@ final class TextRules {
         if (!isFreeText) {
             checkCharacters(text, path, diagnostics);
         }
-        if (Secrets.looksSecret(text)) {
+        if (Secrets.looksLikeSecret(text)) {
             diagnostics.add(Code.AC105, path, """
                     A secret appears in plain text in `%s`.
 

@@ -21,14 +21,14 @@ final class TlsRules implements Rule {
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         Topology source = topology.source();
         Path tls = Path.ROOT.child("tls");
-        if (source.sites().size() > 1 && source.tls().of("cluster") == null) {
+        if (source.sites().size() > 1 && source.tls().forKind("cluster") == null) {
             Path path = source.tls().blocks().isEmpty() ? Path.ROOT.child("sites") : tls.child("cluster");
             diagnostics.add(Code.NW201, path, """
                     Routes between the %s sites are not encrypted.
 
                     Add `tls.cluster` with certificates that every server has.""", source.sites().size());
         }
-        if (source.gateway() != null && source.tls().of("gateway") == null) {
+        if (source.gateway() != null && source.tls().forKind("gateway") == null) {
             int others = source.gateway().clusters().size();
             String subject = others == 1
                     ? "The gateway to the other cluster is"
@@ -43,7 +43,8 @@ final class TlsRules implements Rule {
         for (ClusterModel leaf : topology.leafClusters()) {
             leaf.path()
                     .child("remotes")
-                    .each(leaf.remotes(), (remote, path) -> checkLeafRemote(leaf, remote, source, path, diagnostics));
+                    .forEachItem(
+                            leaf.remotes(), (remote, path) -> checkLeafRemote(leaf, remote, source, path, diagnostics));
         }
     }
 
@@ -60,7 +61,7 @@ final class TlsRules implements Rule {
                 .filter(u -> u.password() != null)
                 .flatMap(u -> Stream.ofNullable(u.user()))
                 .toList();
-        boolean clientTls = cluster.tls().of("client") != null;
+        boolean clientTls = cluster.tls().forKind("client") != null;
         if (!networkServers.isEmpty()
                 && !users.isEmpty()
                 && !clientTls
@@ -90,7 +91,7 @@ final class TlsRules implements Rule {
      * retry without end if the certificate is for the host name only.
      */
     private static void checkRoutesAreAdvertised(ClusterModel cluster, Diagnostics diagnostics) {
-        if (cluster.tls().of("cluster") == null || !cluster.hasRoutePort()) {
+        if (cluster.tls().forKind("cluster") == null || !cluster.hasRoutePort()) {
             return;
         }
         List<ServerModel> announcedByAddress = cluster.all()
@@ -111,12 +112,12 @@ final class TlsRules implements Rule {
     /** Reports an unencrypted leaf connection. {@link LeafRules} reports TLS at one end only. */
     private static void checkLeafRemote(
             ClusterModel leaf, ClusterModel.LeafRemote remote, Topology source, Path path, Diagnostics diagnostics) {
-        if (!remote.tls() && source.tls().of("leaf") == null) {
+        if (!remote.tls() && source.tls().forKind("leaf") == null) {
             diagnostics.add(Code.NW201, path, """
                     The connection of leaf cluster `%s` to the backbone is not encrypted.
 
                     Add `tls.leaf` to the topology and to the leaf cluster, and `tls: true` here.""", leaf.name());
-        } else if (remote.tls() && leaf.tls().of("leaf") == null) {
+        } else if (remote.tls() && leaf.tls().forKind("leaf") == null) {
             diagnostics.add(Code.NW201, path, """
                     The leaf cluster `%s` has no `tls.leaf`, so its connection presents no certificate and trusts the
                     authorities that the machine trusts.

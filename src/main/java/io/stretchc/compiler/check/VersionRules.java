@@ -3,14 +3,14 @@ package io.stretchc.compiler.check;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UserSpec;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
 
 /** Checks settings against the declared nats-server version. */
@@ -33,25 +33,25 @@ final class VersionRules implements Rule {
                     %s, or declare the version that is really running.""", version, cause, remedy);
             return;
         }
-        KnownReleases.standsFor(version)
+        KnownVersions.findAssumedEquivalent(version)
                 .ifPresent(known -> diagnostics.add(Code.TP112, path, """
                         nats-server %s is not known yet; plans treat it as %s, the newest known release before it.
 
                         Rehearse the recovery on %s before you rely on it, or stay with %s.
                         """, version, known, version, known));
-        if (KnownReleases.skips(version)) {
+        if (KnownVersions.wasSkipped(version)) {
             diagnostics.add(Code.TP113, path, """
                     nats-server %s was never released; the releases next to it are %s.
 
                     Declare the version that is really running; `nats server list` shows it.
-                    """, version, KnownReleases.nextTo(version));
+                    """, version, KnownVersions.neighboursOf(version));
         }
         var gate = new VersionGate(version, diagnostics);
-        diagnostics.document().texts((key, valuePath, text) -> checkValue(key, text, valuePath, gate));
+        diagnostics.document().visitScalars((key, valuePath, text) -> checkValue(key, text, valuePath, gate));
         topology.clusters().forEach(cluster -> checkNoAuthUser(cluster, gate));
         Path.ROOT
                 .child("streams")
-                .each(source.streams(), (stream, streamPath) -> checkStream(stream.config(), streamPath, gate));
+                .forEachItem(source.streams(), (stream, streamPath) -> checkStream(stream.config(), streamPath, gate));
     }
 
     private static void checkValue(String key, String text, Path path, VersionGate gate) {
@@ -62,7 +62,7 @@ final class VersionRules implements Rule {
         } else if (key.equals("nkey_file") && path.segments().contains("remotes")) {
             gate.require(ServerFact.LEAF_REMOTE_NKEY, path);
         } else if (key.equals("tags") && text.startsWith("!") && path.segments().contains("placements")) {
-            gate.require(ServerFact.EXCLUDING_TAGS, path, "The excluding tag " + Messages.of(text));
+            gate.require(ServerFact.EXCLUDING_TAGS, path, "The excluding tag " + Messages.quote(text));
         }
     }
 
@@ -93,7 +93,8 @@ final class VersionRules implements Rule {
         if (config.mirror() != null) {
             checkOrigin(config.mirror(), path.child("mirror"), gate);
         }
-        path.child("sources").each(config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, gate));
+        path.child("sources")
+                .forEachItem(config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, gate));
     }
 
     private static void checkOrigin(StreamSpec.Origin origin, Path path, VersionGate gate) {
@@ -105,7 +106,7 @@ final class VersionRules implements Rule {
     /** Reports a setting that the declared version does not have yet. */
     private record VersionGate(ServerVersion declared, Diagnostics diagnostics) {
         void require(ServerFact feature, Path path) {
-            require(feature, path, "The setting " + Messages.of(path.segment()));
+            require(feature, path, "The setting " + Messages.quote(path.segment()));
         }
 
         void require(ServerFact feature, Path path, String subject) {

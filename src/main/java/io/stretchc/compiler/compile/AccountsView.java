@@ -29,7 +29,7 @@ final class AccountsView {
         var accounts = new ArrayList<Object>();
         var global = new ArrayList<Object>();
         for (AccountSpec account : access.accounts()) {
-            if (account.global()) {
+            if (account.isGlobal()) {
                 global.add(globalAccountValues(account));
             } else {
                 accounts.add(accountValues(account));
@@ -38,7 +38,7 @@ final class AccountsView {
         return Map.of(
                 "operator", operatorLines(access.operator()),
                 "no_auth_user", quote(access.noAuthUser()),
-                "system_account", quote(access.system().orElse(null)),
+                "system_account", quote(access.systemAccountName().orElse(null)),
                 "accounts", accounts,
                 "global", global);
     }
@@ -54,7 +54,7 @@ final class AccountsView {
 
     private static Map<String, Object> accountValues(AccountSpec account) {
         // An extra `jetstream` block is merged into the generated one by jetStreamLines.
-        List<Setting.Named> otherExtra = account.extra().entries().stream()
+        List<Setting.Entry> otherExtra = account.extra().entries().stream()
                 .filter(entry -> !(entry.name().equals("jetstream") && entry.value() instanceof Setting.Block))
                 .toList();
         var settings = new ArrayList<>(mappingLines(account.mappings()));
@@ -79,7 +79,7 @@ final class AccountsView {
     /** The users and mappings of the global account are written at the top level. */
     private static Map<String, Object> globalAccountValues(AccountSpec account) {
         Password token = account.users().stream()
-                .filter(UserSpec::token)
+                .filter(UserSpec::isToken)
                 .findFirst()
                 .map(UserSpec::password)
                 .orElse(null);
@@ -100,28 +100,28 @@ final class AccountsView {
         }
         var bySubject = mappings.stream()
                 .collect(Collectors.groupingBy(Mapping::subject, LinkedHashMap::new, Collectors.toList()));
-        var entries = new ArrayList<Setting.Named>();
+        var entries = new ArrayList<Setting.Entry>();
         bySubject.forEach((subject, destinations) -> {
             Mapping first = destinations.get(0);
             boolean unconditional =
                     destinations.size() == 1 && first.weight() == FULL_WEIGHT && first.cluster() == null;
             Setting value = unconditional
                     ? new Setting.Text(first.to())
-                    : new Setting.Many(destinations.stream()
+                    : new Setting.Sequence(destinations.stream()
                             .map(AccountsView::weightedDestination)
                             .toList());
-            entries.add(new Setting.Named(subject, value));
+            entries.add(new Setting.Entry(subject, value));
         });
-        var block = new Setting.Named("mappings", new Setting.Block(entries));
+        var block = new Setting.Entry("mappings", new Setting.Block(entries));
         return ExtraWriter.sharedLines(new Setting.Block(List.of(block)));
     }
 
     private static Setting weightedDestination(Mapping mapping) {
-        var entries = new ArrayList<Setting.Named>();
-        entries.add(new Setting.Named("destination", new Setting.Text(mapping.to())));
-        entries.add(new Setting.Named("weight", new Setting.Literal(Integer.toString(mapping.weight()))));
+        var entries = new ArrayList<Setting.Entry>();
+        entries.add(new Setting.Entry("destination", new Setting.Text(mapping.to())));
+        entries.add(new Setting.Entry("weight", new Setting.Literal(Integer.toString(mapping.weight()))));
         if (mapping.cluster() != null) {
-            entries.add(new Setting.Named("cluster", new Setting.Text(mapping.cluster())));
+            entries.add(new Setting.Entry("cluster", new Setting.Text(mapping.cluster())));
         }
         return new Setting.Block(entries);
     }

@@ -35,12 +35,12 @@ public record ConfigCompiler(Templates templates) {
     public List<ConfigFile> servers(ClusterModel cluster, Predicate<ServerModel> wanted) {
         Access access = cluster.access();
         var accounts = new LinkedHashMap<SiteName, String>();
-        access.mappedSites().forEach(site -> accounts.put(site, renderInlineAccounts(access.at(site))));
+        access.sitesWithMappings().forEach(site -> accounts.put(site, renderInlineAccounts(access.forSite(site))));
         var view = new ServerView(cluster, accounts);
         Template template = templates.server();
         return cluster.all()
                 .filter(wanted)
-                .map(s -> new ConfigFile(cluster.directory() + "/" + s.file(), template.render(view.of(s))))
+                .map(s -> new ConfigFile(cluster.directory() + "/" + s.configPath(), template.render(view.of(s))))
                 .toList();
     }
 
@@ -63,7 +63,7 @@ public record ConfigCompiler(Templates templates) {
     public ConfigFile accounts(ClusterModel cluster) {
         return new ConfigFile(
                 cluster.directory() + "/accounts.conf",
-                renderAccounts(cluster.access().at(null)));
+                renderAccounts(cluster.access().forSite(null)));
     }
 
     private String renderAccounts(Access access) {

@@ -31,7 +31,7 @@ public final class ConfigDigest {
      */
     public static Optional<String> of(String server, String accounts, UnaryOperator<@Nullable String> environment) {
         try {
-            var reader = ConfReader.compiled(accounts, environment);
+            var reader = ConfReader.forCompiled(accounts, environment);
             return of(reader.read("", server), reader);
         } catch (ConfException e) {
             return Optional.empty();
@@ -44,7 +44,7 @@ public final class ConfigDigest {
      */
     public static Optional<String> of(ConfBlock configuration, ConfReader reader) {
         return reader.isExact()
-                ? Optional.of(Sha256.named(JsonText.inGo(JsonResult.line(configuration)) + "\n"))
+                ? Optional.of(Sha256.prefixedHex(JsonText.escapeLikeGo(JsonResult.line(configuration)) + "\n"))
                 : Optional.empty();
     }
 }

@@ -26,7 +26,7 @@ public final class ContextWriter {
                 if (context != null) {
                     files.add(new ConfigFile(
                             cluster.directory() + "/contexts/" + context.name() + ".json",
-                            text(cluster, account, user, context)));
+                            toJson(cluster, account, user, context)));
                 }
             }
         }
@@ -34,20 +34,20 @@ public final class ContextWriter {
     }
 
     /** Returns the context of a user as JSON. */
-    public static String text(ClusterModel cluster, AccountSpec account, UserSpec user, ContextSpec context) {
+    public static String toJson(ClusterModel cluster, AccountSpec account, UserSpec user, ContextSpec context) {
         var settings = new LinkedHashMap<String, @Nullable Object>();
         settings.put("description", "Account " + account.name() + " of cluster " + cluster.name());
-        settings.put("url", String.join(",", cluster.urls()));
+        settings.put("url", String.join(",", cluster.clientUrls()));
         settings.put("user", user.user());
         String variable = user.passwordVariable();
         // The CLI resolves this reference when it connects, so the file contains no secret.
-        settings.put(user.token() ? "token" : "password", variable == null ? null : "env://" + variable);
+        settings.put(user.isToken() ? "token" : "password", variable == null ? null : "env://" + variable);
         settings.put("nkey", context.nkeyFile());
         settings.put("creds", context.credsFile());
         settings.put("ca", context.tlsCa());
         settings.put("cert", context.tlsCert());
         settings.put("key", context.tlsKey());
-        TlsBlock tls = cluster.tls().of("client");
+        TlsBlock tls = cluster.tls().forKind("client");
         if (tls != null && tls.handshakeFirst()) {
             settings.put("tls_first", true);
         }

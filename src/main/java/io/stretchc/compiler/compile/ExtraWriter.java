@@ -26,7 +26,7 @@ record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<S
 
     /** Returns a writer that replaces {@code {server}} and {@code {site}} with the name and site of this server. */
     static ExtraWriter forServer(Setting.Block settings, ServerModel server) {
-        return new ExtraWriter(settings, "../", server::named);
+        return new ExtraWriter(settings, "../", server::expandPlaceholders);
     }
 
     /** Returns the lines for settings that all servers share, such as those of an account. */
@@ -63,7 +63,7 @@ record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<S
         return text.toString();
     }
 
-    private void writeSetting(Setting.Named entry, String indent, StringBuilder text) {
+    private void writeSetting(Setting.Entry entry, String indent, StringBuilder text) {
         if (entry.name().equals(INCLUDE) && entry.value() instanceof Setting.Text file) {
             text.append(
                     indent + "include " + ConfText.quotedName(includePrefix + placeholders.apply(file.value())) + "\n");
@@ -81,7 +81,7 @@ record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<S
 
     private void writeMappings(Setting.Block mappings, String indent, StringBuilder text) {
         text.append("{\n");
-        for (Setting.Named mapping : mappings.entries()) {
+        for (Setting.Entry mapping : mappings.entries()) {
             text.append(indent)
                     .append("  ")
                     .append(ConfText.quotedName(mapping.name()))
@@ -99,7 +99,7 @@ record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<S
             text.append(literal.value());
         } else if (value instanceof Setting.Variable variable) {
             text.append('$').append(variable.name());
-        } else if (value instanceof Setting.Many list) {
+        } else if (value instanceof Setting.Sequence list) {
             text.append("[\n");
             for (Setting item : list.items()) {
                 text.append(indent).append("  ");

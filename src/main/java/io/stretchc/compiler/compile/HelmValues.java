@@ -1,13 +1,13 @@
 package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Unset;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Access;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +59,9 @@ public final class HelmValues {
      * The result for one cluster.
      *
      * @param files one values file for each release; empty if there is an obstacle
-     * @param impossible a sentence for each part of the topology that the chart cannot express
+     * @param obstacles a sentence for each part of the topology that the chart cannot express
      */
-    public record Values(List<ConfigFile> files, List<String> impossible) {}
+    public record Values(List<ConfigFile> files, List<String> obstacles) {}
 
     /** Generates the values files of a cluster. */
     public static Values of(ClusterModel cluster, ConfigCompiler compiler) {
@@ -72,7 +72,7 @@ public final class HelmValues {
             Matcher pod = POD_SERVER_NAME.matcher(server.name().text());
             if (!pod.matches()) {
                 obstacles.add("The chart names servers after pods, such as `nats-0`, so there can be no server "
-                        + Messages.of(server.name()) + ".");
+                        + Messages.quote(server.name()) + ".");
                 continue;
             }
             String text = compiler.servers(cluster, server::equals).get(0).text();
@@ -85,21 +85,21 @@ public final class HelmValues {
         var files = new ArrayList<ConfigFile>();
         releases.forEach((release, pods) -> {
             if (!pods.containsKey(0) || !pods.containsKey(pods.size() - 1)) {
-                obstacles.add("The chart numbers the servers of " + Messages.of(release) + " from `" + release
+                obstacles.add("The chart numbers the servers of " + Messages.quote(release) + " from `" + release
                         + "-0` on without gaps.");
             }
             var merger = new PodSettingsMerger();
             ConfBlock common = merger.merge(List.copyOf(pods.values()));
             if (!merger.unmergeable().isEmpty()) {
-                obstacles.add("The chart gives all servers of " + Messages.of(release)
+                obstacles.add("The chart gives all servers of " + Messages.quote(release)
                         + " the same settings, but only some of them have "
                         + String.join(", ", merger.unmergeable())
                         + ". Give those that differ names of another release.");
             }
             List<String> differing = findDifferingPodSpec(common);
             if (!differing.isEmpty()) {
-                obstacles.add("The chart gives all servers of " + Messages.of(release)
-                        + " the same ports and the same volume, but they differ in " + Messages.all(differing)
+                obstacles.add("The chart gives all servers of " + Messages.quote(release)
+                        + " the same ports and the same volume, but they differ in " + Messages.quoteAll(differing)
                         + ". Use one value for all of them.");
             }
             if (obstacles.isEmpty()) {
@@ -114,10 +114,10 @@ public final class HelmValues {
     /** Replaces {@code listen} by {@code host} and {@code port}: the host can differ between pods, the port cannot. */
     private static void splitListen(ConfBlock block) {
         String listen = block.text("listen");
-        Long port = HostPort.port(listen);
+        Long port = HostPort.parsePort(listen);
         if (listen != null && port != null) {
             block.remove("listen");
-            block.put("host", HostPort.host(listen), null);
+            block.put("host", HostPort.parseHost(listen), null);
             block.put("port", port, null);
         }
     }
@@ -361,7 +361,7 @@ public final class HelmValues {
      * pod name only in the environment.
      */
     private Object toChartValue(String path, Object value) {
-        if (value instanceof Unset variable) {
+        if (value instanceof UnresolvedVariable variable) {
             String name = variable.variable();
             var secretKeyRef = new LinkedHashMap<String, Object>();
             secretKeyRef.put("name", secretName("variables"));

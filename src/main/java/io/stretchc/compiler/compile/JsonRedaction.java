@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,13 +22,13 @@ public final class JsonRedaction {
 
     /** Redacts a JSON text. A text without such values is returned unchanged. */
     public static String redact(String json) {
-        JsonNode tree = JsonText.tree(json);
-        return containsSecret("", tree) ? JsonText.line(redact("", tree)) : json;
+        JsonNode tree = JsonText.parseOrMissing(json);
+        return containsSecret("", tree) ? JsonText.toLine(redact("", tree)) : json;
     }
 
     /** Returns whether {@link #redact(String)} would replace a value. */
     public static boolean containsSecret(String json) {
-        return containsSecret("", JsonText.tree(json));
+        return containsSecret("", JsonText.parseOrMissing(json));
     }
 
     /**
@@ -76,6 +76,6 @@ public final class JsonRedaction {
         }
         return value.isTextual()
                 && !value.textValue().isEmpty()
-                && (Secrets.looksSecret(value.textValue()) || Secrets.namesSecret(key));
+                && (Secrets.looksLikeSecret(value.textValue()) || Secrets.isSecretKey(key));
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +35,7 @@ final class PodSettingsMerger {
             if (values.size() == pods.size()) {
                 merged.put(name, mergeValues(path + name, values), null);
             } else {
-                unmergeable.add(Messages.of(path + name));
+                unmergeable.add(Messages.quote(path + name));
             }
         }
         return merged;
@@ -55,8 +55,9 @@ final class PodSettingsMerger {
                     path, values.stream().<List<?>>map(v -> (List<?>) v).toList());
         }
         if (values.stream()
-                .anyMatch(v -> v instanceof ConfBlock || v instanceof List || v instanceof ConfBlock.Unset)) {
-            unmergeable.add(Messages.of(path));
+                .anyMatch(v ->
+                        v instanceof ConfBlock || v instanceof List || v instanceof ConfBlock.UnresolvedVariable)) {
+            unmergeable.add(Messages.quote(path));
         }
         return new PerPod(values);
     }
@@ -65,7 +66,7 @@ final class PodSettingsMerger {
     private List<Object> mergeLists(String path, List<List<?>> lists) {
         int longest = lists.stream().mapToInt(List::size).max().orElse(0);
         if (!path.equals("server_tags") && lists.stream().anyMatch(l -> l.size() < longest)) {
-            unmergeable.add(Messages.of(path));
+            unmergeable.add(Messages.quote(path));
             return List.of();
         }
         return IntStream.range(0, longest)

@@ -1,7 +1,7 @@
 package io.stretchc.compiler.compile;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
@@ -33,7 +33,7 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
                         "cluster", cluster,
                         "version", version,
                         "sync", hasSyncInterval,
-                        "count", Messages.count(sites.size(), "site"),
+                        "count", Messages.formatCount(sites.size(), "site"),
                         "sites", siteValues(),
                         "replicas", replicas,
                         "first", sites.get(0)));

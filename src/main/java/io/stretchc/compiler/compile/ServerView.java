@@ -2,7 +2,7 @@ package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
-import io.stretchc.compiler.resolve.RouteLogin;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.Bytes;
@@ -56,13 +56,13 @@ final class ServerView {
         put(values, "monitor", monitorSetting(server));
         putQuoted(values, "base_path", server.monitoring().basePath());
         putLimits(values, server.limits());
-        put(values, "tls", tlsValues(cluster.tls().of("client"), server, ClientVerification.AS_DECLARED));
+        put(values, "tls", tlsValues(cluster.tls().forKind("client"), server, ClientVerification.AS_DECLARED));
         values.put("clustered", cluster.hasRoutePort());
         putQuoted(values, "cluster", cluster.name());
         values.put("routes", routes);
-        String variable = RouteLogin.variable(server);
+        String variable = RouteAuthorization.routesVariable(server);
         put(values, "route_variable", variable);
-        put(values, "route_form", variable == null ? null : RouteLogin.form(cluster.routes()));
+        put(values, "route_form", variable == null ? null : RouteAuthorization.urlListTemplate(cluster.routes()));
         values.put("jetstream", server.votes());
         putQuoted(values, "store_dir", server.storeDir());
         putQuoted(values, "domain", cluster.domain());
@@ -91,7 +91,7 @@ final class ServerView {
             put(
                     values,
                     block + "_tls",
-                    port == null ? null : tlsValues(cluster.tls().of(purpose), server, verification));
+                    port == null ? null : tlsValues(cluster.tls().forKind(purpose), server, verification));
         });
         values.put("extra_jetstream", extra.insideBlock("jetstream"));
         return values;
@@ -113,10 +113,13 @@ final class ServerView {
             var values =
                     leafRemote(server, remote.account(), quotedUrls(scheme, remote.addresses()), remote.credsFile());
             if (remote.nkeyFile() != null) {
-                put(values, "nkey", ConfText.quotedName("../" + server.named(remote.nkeyFile())));
+                put(values, "nkey", ConfText.quotedName("../" + server.expandPlaceholders(remote.nkeyFile())));
             }
             if (remote.tls()) {
-                put(values, "tls", tlsValues(cluster.tls().of("leaf"), server, ClientVerification.NOT_CONFIGURABLE));
+                put(
+                        values,
+                        "tls",
+                        tlsValues(cluster.tls().forKind("leaf"), server, ClientVerification.NOT_CONFIGURABLE));
             }
             remotes.add(values);
         }
@@ -134,7 +137,7 @@ final class ServerView {
         values.put("tls", "");
         values.put("urls", urls);
         putQuoted(values, "account", account.text());
-        putQuoted(values, "credentials", credentials == null ? null : server.named(credentials));
+        putQuoted(values, "credentials", credentials == null ? null : server.expandPlaceholders(credentials));
         return values;
     }
 
@@ -145,8 +148,8 @@ final class ServerView {
     private static Map<String, Object> remoteGateway(GatewaySpec.Remote cluster, ServerModel server) {
         var values = new LinkedHashMap<String, Object>();
         putQuoted(values, "name", cluster.name());
-        put(values, "variable", RouteLogin.variable(server, cluster.name()));
-        values.put("form", RouteLogin.form(cluster.hosts()));
+        put(values, "variable", RouteAuthorization.variable(server, cluster.name()));
+        values.put("form", RouteAuthorization.urlListTemplate(cluster.hosts()));
         values.put("urls", quotedUrls("nats://", cluster.hosts()));
         put(values, "tls", tlsValues(cluster.tls(), server, ClientVerification.NOT_CONFIGURABLE));
         return values;
@@ -158,8 +161,9 @@ final class ServerView {
      */
     private static String listenAddress(ServerModel server, String block, int port) {
         Setting.Block extraBlock = server.extra().block(block);
-        String host =
-                extraBlock.get("host") instanceof Setting.Text text ? server.named(text.value()) : server.listen();
+        String host = extraBlock.get("host") instanceof Setting.Text text
+                ? server.expandPlaceholders(text.value())
+                : server.listen();
         int listenPort = block.equals("cluster") && extraBlock.get("port") instanceof Setting.Literal literal
                 ? Integer.parseInt(literal.value())
                 : port;
@@ -197,8 +201,8 @@ final class ServerView {
             return null;
         }
         var values = new LinkedHashMap<String, Object>();
-        putQuoted(values, "cert_file", server.named(tls.certFile()));
-        putQuoted(values, "key_file", server.named(tls.keyFile()));
+        putQuoted(values, "cert_file", server.expandPlaceholders(tls.certFile()));
+        putQuoted(values, "key_file", server.expandPlaceholders(tls.keyFile()));
         putQuoted(values, "ca_file", tls.caFile());
         boolean configurable = verification == ClientVerification.AS_DECLARED;
         values.put("verify", configurable && tls.verify());

@@ -1,8 +1,8 @@
 package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.compiler.conf.Numbers;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.compiler.conf.ConfNumbers;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -32,13 +32,13 @@ public record SettingChange(
     }
 
     /** Formats the old or new value as a topology would: a size or duration in its largest exact unit. */
-    public String written(String value) {
+    public String formatValue(String value) {
         boolean number = NUMBER.matcher(value).matches();
         if (number && SIZE_SETTING.matcher(name).find()) {
-            return Numbers.size(Long.parseLong(value));
+            return ConfNumbers.formatSize(Long.parseLong(value));
         }
         if (number && DURATION_SETTING.matcher(name).find()) {
-            return Numbers.inUnits(
+            return ConfNumbers.formatInLargestUnit(
                     Long.parseLong(value),
                     List.of(1_000_000, 1000, 60, 60, 24),
                     List.of("ns", "ms", "s", "m", "h", "d"));
@@ -47,10 +47,10 @@ public record SettingChange(
     }
 
     /** Describes the change, as in {@code `max_payload` is new: `2MB`}. */
-    public String told() {
-        String setting = Messages.of(name);
-        String oldValue = quoted(written(before));
-        String newValue = quoted(written(after));
+    public String describe() {
+        String setting = Messages.quote(name);
+        String oldValue = quoted(formatValue(before));
+        String newValue = quoted(formatValue(after));
         return switch (how) {
             case ADDED -> setting + " is new" + (newValue.isEmpty() ? "" : ": " + newValue);
             case REMOVED -> setting + " is gone" + (oldValue.isEmpty() ? "" : ": " + oldValue);
@@ -67,7 +67,7 @@ public record SettingChange(
     }
 
     private static String quoted(String value) {
-        return value.isEmpty() ? "" : Messages.of(value);
+        return value.isEmpty() ? "" : Messages.quote(value);
     }
 
     /** How a setting changed. */

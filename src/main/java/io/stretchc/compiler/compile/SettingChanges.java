@@ -2,10 +2,10 @@ package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Unset;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
-import io.stretchc.language.diag.Secrets;
+import io.stretchc.platform.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SettingChanges {
     /** The settings that identify a block within a list, in order of precedence. */
-    public static final List<String> IDENTITIES = List.of("user", "nkey", "name", "account");
+    public static final List<String> IDENTITY_KEYS = List.of("user", "nkey", "name", "account");
 
     private final List<SettingChange> changes = new ArrayList<>();
 
@@ -36,17 +36,17 @@ public final class SettingChanges {
      */
     public static ConfBlock read(String server, String accounts) {
         try {
-            return ConfReader.compiled(accounts, variable -> null).read("", server);
+            return ConfReader.forCompiled(accounts, variable -> null).read("", server);
         } catch (ConfException e) {
             throw new IllegalArgumentException("not a compiled configuration", e);
         }
     }
 
     /** Returns the unresolved environment variables of a configuration. */
-    public static SortedSet<String> variables(ConfBlock configuration) {
+    public static SortedSet<String> environmentVariables(ConfBlock configuration) {
         var variables = new TreeSet<String>();
         configuration.visit((parent, name, value) -> {
-            if (value instanceof Unset unset) {
+            if (value instanceof UnresolvedVariable unset) {
                 variables.add(unset.variable());
             }
         });
@@ -112,7 +112,7 @@ public final class SettingChanges {
             if (!(item instanceof Map<?, ?> block)) {
                 return null;
             }
-            Object identity = IDENTITIES.stream()
+            Object identity = IDENTITY_KEYS.stream()
                     .map(block::get)
                     .filter(Objects::nonNull)
                     .findFirst()
@@ -135,7 +135,8 @@ public final class SettingChanges {
         if (value == null || value instanceof Map) {
             return "";
         }
-        if (Secrets.namesSecret(name.substring(name.lastIndexOf('.') + 1)) || Secrets.looksSecret(value.toString())) {
+        if (Secrets.isSecretKey(name.substring(name.lastIndexOf('.') + 1))
+                || Secrets.looksLikeSecret(value.toString())) {
             return "(not shown)";
         }
         return value instanceof List<?> list ? itemsOnlyIn(list, List.of()) : value.toString();

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -155,7 +155,7 @@ public final class StreamEdit {
     /** A topology must not contain a description that looks like a secret, so omitting it does not remove it. */
     private void mergeDescription() {
         String text = current.get(DESCRIPTION).asText();
-        boolean undeclarable = Secrets.looksSecret(text)
+        boolean undeclarable = Secrets.looksLikeSecret(text)
                 || text.equals(JsonRedaction.PLACEHOLDER)
                 || JsonRedaction.PLACEHOLDER.equals(spec.config().description());
         if (declared.has(DESCRIPTION) || !undeclarable) {

@@ -177,9 +177,9 @@ public final class StreamRequest {
      *
      * @param currentConfig the stream's configuration, as its leader reports it
      * @param tags the new placement tags; empty for any server
-     * @param recordOriginal whether to record the {@linkplain StreamHome original placement} in the metadata
+     * @param recordOriginal whether to record the {@linkplain OriginalPlacement original placement} in the metadata
      */
-    public static String placed(String currentConfig, List<String> tags, boolean recordOriginal) {
+    public static String withPlacement(String currentConfig, List<String> tags, boolean recordOriginal) {
         ObjectNode config = parse(currentConfig);
         ObjectNode placement =
                 config.path("placement") instanceof ObjectNode existing ? existing : config.putObject("placement");
@@ -193,31 +193,31 @@ public final class StreamRequest {
         if (recordOriginal) {
             recordOriginal(config, currentConfig, tags, config.path(REPLICAS).asInt());
         }
-        return JsonText.line(config);
+        return JsonText.toLine(config);
     }
 
     /**
      * Returns a stream's configuration with another number of replicas.
      *
-     * @param recordOriginal whether to record the {@linkplain StreamHome original number} in the metadata
+     * @param recordOriginal whether to record the {@linkplain OriginalPlacement original number} in the metadata
      */
-    public static String scaled(String currentConfig, int replicas, boolean recordOriginal) {
+    public static String withReplicas(String currentConfig, int replicas, boolean recordOriginal) {
         ObjectNode config = parse(currentConfig).put(REPLICAS, replicas);
         if (recordOriginal) {
-            recordOriginal(config, currentConfig, StreamHome.tags(config), replicas);
+            recordOriginal(config, currentConfig, OriginalPlacement.tags(config), replicas);
         }
-        return JsonText.line(config);
+        return JsonText.toLine(config);
     }
 
     private static void recordOriginal(ObjectNode config, String currentConfig, List<String> tags, int replicas) {
         config.remove("metadata");
-        StreamHome.metadata(currentConfig, tags, replicas)
+        OriginalPlacement.metadataAfterChange(currentConfig, tags, replicas)
                 .forEach((key, value) -> config.withObjectProperty("metadata").put(key, value));
     }
 
     static ObjectNode parse(String config) {
         try {
-            return (ObjectNode) JsonText.read(config);
+            return (ObjectNode) JsonText.parse(config);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("a configuration that a server reported is JSON", e);
         }

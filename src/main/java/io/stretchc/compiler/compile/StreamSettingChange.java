@@ -3,9 +3,9 @@ package io.stretchc.compiler.compile;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.SettingChange.How;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonText;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  */
 public record StreamSettingChange(
         @JsonProperty("setting") String setting,
-        @JsonProperty("before") @Key(mayBeEmpty = true) String before,
-        @JsonProperty("after") @Key(mayBeEmpty = true) String after) {
+        @JsonProperty("before") @Stored(mayBeEmpty = true) String before,
+        @JsonProperty("after") @Stored(mayBeEmpty = true) String after) {
     private static final List<String> BLOCKS =
             List.of(StreamRequest.MIRROR, StreamSettings.SOURCES, "republish", "subject_transform");
 
@@ -36,7 +36,7 @@ public record StreamSettingChange(
 
     /** The new value; a missing node if the setting is removed. */
     JsonNode newValue() {
-        return JsonText.tree(after);
+        return JsonText.parseOrMissing(after);
     }
 
     /** Returns the items of a new value that is a list of strings, such as the subjects. */
@@ -55,17 +55,17 @@ public record StreamSettingChange(
      */
     public Optional<String> conflictIn(String config) {
         JsonNode current = redacted(setting, new StreamSettings(config).get(setting));
-        JsonNode expected = JsonText.tree(before);
+        JsonNode expected = JsonText.parseOrMissing(before);
         if (isAppliedIn(config) || StreamSettings.areEquivalent(setting, current, expected)) {
             return Optional.empty();
         }
-        return Optional.of(Messages.of(setting) + " is " + quoted(current) + ", but the plan changes it from "
+        return Optional.of(Messages.quote(setting) + " is " + quoted(current) + ", but the plan changes it from "
                 + quoted(expected) + " to " + quoted(newValue()));
     }
 
     /** Describes the old value, as in {@code `max_age` is `1h`}. */
     public String describeOldValue() {
-        return Messages.of(setting) + " is " + quoted(JsonText.tree(before));
+        return Messages.quote(setting) + " is " + quoted(JsonText.parseOrMissing(before));
     }
 
     /**
@@ -73,7 +73,7 @@ public record StreamSettingChange(
      * block.
      */
     public List<SettingChange> details() {
-        JsonNode old = JsonText.tree(before);
+        JsonNode old = JsonText.parseOrMissing(before);
         JsonNode wanted = newValue();
         String kind = field().equals(StreamSettings.SOURCES) ? StreamSettings.SOURCES + ".*" : setting;
         if (!BLOCKS.contains(field()) || !old.isObject() || !wanted.isObject()) {
@@ -119,7 +119,7 @@ public record StreamSettingChange(
     private String quoted(JsonNode value) {
         return value.isMissingNode()
                 ? "not set"
-                : Messages.of(SettingChange.changed(setting, "", "").written(text(value)));
+                : Messages.quote(SettingChange.changed(setting, "", "").formatValue(text(value)));
     }
 
     private static String text(JsonNode value) {
@@ -134,6 +134,6 @@ public record StreamSettingChange(
     }
 
     private static String json(JsonNode value) {
-        return value.isMissingNode() ? "" : JsonText.line(value);
+        return value.isMissingNode() ? "" : JsonText.toLine(value);
     }
 }

@@ -134,7 +134,7 @@ public final class StreamSettings {
     }
 
     String toJson() {
-        return JsonText.line(config);
+        return JsonText.toLine(config);
     }
 
     /** Returns whether two values mean the same to nats-server, which omits or fills in defaults and ignores order. */

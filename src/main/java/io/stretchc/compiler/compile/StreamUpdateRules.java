@@ -1,8 +1,8 @@
 package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +61,7 @@ public final class StreamUpdateRules {
         if (result.has("sealed")) {
             FIXED_WHEN_SEALED.stream()
                     .filter(changed::contains)
-                    .forEach(setting -> reasons.add(Messages.of(setting) + " of a sealed stream cannot change"));
+                    .forEach(setting -> reasons.add(Messages.quote(setting) + " of a sealed stream cannot change"));
         }
         for (List<String> pair : EXCLUSIVE) {
             if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && isSet(result, pair.get(1))) {
@@ -71,8 +71,8 @@ public final class StreamUpdateRules {
         }
         for (List<String> pair : DEPENDENT) {
             if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && !isSet(result, pair.get(1))) {
-                reasons.add(
-                        describe(result, pair.get(0)) + " does not allow the default of " + Messages.of(pair.get(1)));
+                reasons.add(describe(result, pair.get(0)) + " does not allow the default of "
+                        + Messages.quote(pair.get(1)));
             }
         }
         return reasons;
@@ -84,7 +84,7 @@ public final class StreamUpdateRules {
 
     private static String describe(StreamSettings settings, String field) {
         JsonNode value = settings.get(field);
-        return Messages.of(value.isTextual() || value.isBoolean() ? field + ": " + value.asText() : field);
+        return Messages.quote(value.isTextual() || value.isBoolean() ? field + ": " + value.asText() : field);
     }
 
     /** Returns whether the change makes a mirror an ordinary stream. */

@@ -13,7 +13,7 @@ public final class TagsLine {
     private TagsLine() {}
 
     /** Replaces the tags and nothing else; returns empty if the text is not a compiled configuration. */
-    public static Optional<String> changed(String configuration, List<String> tags) {
+    public static Optional<String> withTags(String configuration, List<String> tags) {
         Matcher matcher = NAME_AND_TAGS.matcher(configuration);
         String line = "\nserver_tags: " + ConfText.quoted(tags);
         return matcher.find()

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A block of a nats-server configuration: its settings, sorted by name, and where each is written. Values are {@link
- * String}, {@link Long}, {@link Double}, {@link Boolean}, {@link Unset}, lists and blocks. Locations do not affect
+ * String}, {@link Long}, {@link Double}, {@link Boolean}, {@link UnresolvedVariable}, lists and blocks. Locations do not affect
  * equality.
  */
 public final class ConfBlock extends TreeMap<String, Object> {
-    private final Map<String, Place> locations = new HashMap<>();
+    private final Map<String, Location> locations = new HashMap<>();
     private final Set<String> referencedNames = new HashSet<>();
 
     /**
      * Where a setting is written.
      *
      * @param variable the variable that gives its value; null if the value is written directly
-     * @param outside whether that variable comes from the environment, and not from another setting
+     * @param fromEnvironment whether that variable comes from the environment, and not from another setting
      */
-    public record Place(String file, int line, @Nullable String variable, boolean outside) {
+    public record Location(String file, int line, @Nullable String variable, boolean fromEnvironment) {
         @Override
         public String toString() {
             String withoutParentSteps = file.replaceAll("(?<=^|/)(?!\\.\\.?/)[^/]+/\\.\\./", "");
@@ -32,7 +32,7 @@ public final class ConfBlock extends TreeMap<String, Object> {
     }
 
     /** A value that only the server knows: an environment variable that is not set here. */
-    public record Unset(String variable) {
+    public record UnresolvedVariable(String variable) {
         @Override
         public String toString() {
             return "$" + variable;
@@ -40,7 +40,7 @@ public final class ConfBlock extends TreeMap<String, Object> {
     }
 
     /** Adds a setting, or replaces the one with this name, as nats-server does. */
-    public void put(String name, Object value, @Nullable Place location) {
+    public void put(String name, Object value, @Nullable Location location) {
         put(name, value);
         if (location != null) {
             locations.put(name, location);
@@ -50,7 +50,7 @@ public final class ConfBlock extends TreeMap<String, Object> {
     /** Returns a copy in which one setting has another value. */
     public ConfBlock with(String name, Object value) {
         var copy = new ConfBlock();
-        forEach((key, existing) -> copy.put(key, existing, place(key)));
+        forEach((key, existing) -> copy.put(key, existing, location(key)));
         copy.put(name, value, null);
         return copy;
     }
@@ -69,7 +69,7 @@ public final class ConfBlock extends TreeMap<String, Object> {
     }
 
     /** Returns the location of a setting, or null if it is absent or was not read from a file. */
-    public @Nullable Place place(String name) {
+    public @Nullable Location location(String name) {
         return locations.get(name);
     }
 
@@ -78,9 +78,9 @@ public final class ConfBlock extends TreeMap<String, Object> {
      *
      * @param path the names that lead to the setting, joined by dots; a list item is named after its user or account
      */
-    public @Nullable Place find(String path) {
+    public @Nullable Location findLocation(String path) {
         for (Map.Entry<String, Object> entry : entrySet()) {
-            Place found = findLocationUnder(path, entry.getKey(), entry.getKey(), entry.getValue());
+            Location found = findLocationUnder(path, entry.getKey(), entry.getKey(), entry.getValue());
             if (found != null) {
                 return found;
             }
@@ -91,23 +91,23 @@ public final class ConfBlock extends TreeMap<String, Object> {
     /**
      * Searches one setting, which the path calls {@code name}; returns null if the path does not start with that name.
      */
-    private @Nullable Place findLocationUnder(String path, String name, String setting, Object value) {
+    private @Nullable Location findLocationUnder(String path, String name, String setting, Object value) {
         if (!(path + ".").startsWith(name + ".")) {
             return null;
         }
-        Place inside = path.equals(name) ? null : findLocationInside(value, path.substring(name.length() + 1));
+        Location inside = path.equals(name) ? null : findLocationInside(value, path.substring(name.length() + 1));
         return inside == null ? locations.get(setting) : inside;
     }
 
-    private static @Nullable Place findLocationInside(Object value, String path) {
+    private static @Nullable Location findLocationInside(Object value, String path) {
         if (value instanceof ConfBlock block) {
-            return block.find(path);
+            return block.findLocation(path);
         }
         if (value instanceof List<?> list) {
             for (Object item : list) {
                 if (item instanceof ConfBlock block) {
                     for (Map.Entry<String, Object> entry : block.entrySet()) {
-                        Place found =
+                        Location found =
                                 block.findLocationUnder(path, entry.getValue().toString(), entry.getKey(), block);
                         if (found != null) {
                             return found;

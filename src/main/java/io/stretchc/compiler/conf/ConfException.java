@@ -1,16 +1,16 @@
 package io.stretchc.compiler.conf;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.platform.text.Messages;
 
 /** Thrown if a nats-server configuration cannot be read. The message starts with the file and the line. */
 public final class ConfException extends StretchcException {
     public ConfException(String file, int line, String reason) {
-        super(Kind.INVALID, Messages.plain(file) + ":" + line + ": " + reason);
+        super(Kind.INVALID, Messages.sanitize(file) + ":" + line + ": " + reason);
     }
 
     /** Creates an error that concerns no particular line. */
     public ConfException(String file, String reason) {
-        super(Kind.INVALID, Messages.plain(file) + ": " + reason);
+        super(Kind.INVALID, Messages.sanitize(file) + ": " + reason);
     }
 }

@@ -2,9 +2,9 @@ package io.stretchc.compiler.conf;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.compiler.conf.ConfBlock.Place;
-import io.stretchc.compiler.conf.ConfBlock.Unset;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,8 +53,8 @@ public final class ConfReader {
     private final UnaryOperator<@Nullable String> environment;
     private final Map<String, ConfBlock> parsedIncludes = new HashMap<>();
 
-    private final Set<String> unread = new HashSet<>();
-    private final Map<String, String> broken = new TreeMap<>();
+    private final Set<String> missingIncludes = new HashSet<>();
+    private final Map<String, String> unreadableVariables = new TreeMap<>();
     private boolean isExact = true;
 
     /** The files and variables that are being parsed, innermost first, to detect cycles. */
@@ -81,12 +81,12 @@ public final class ConfReader {
     }
 
     /** Returns a reader for compiled configurations, which include this text as {@code accounts.conf}. */
-    public static ConfReader compiled(String accounts, UnaryOperator<@Nullable String> environment) {
+    public static ConfReader forCompiled(String accounts, UnaryOperator<@Nullable String> environment) {
         return new ConfReader(path -> path.endsWith("accounts.conf") ? accounts : null, environment);
     }
 
     /** Returns a reader without included files and environment variables. */
-    public static ConfReader plain() {
+    public static ConfReader standalone() {
         return new ConfReader(path -> null, variable -> null);
     }
 
@@ -110,16 +110,16 @@ public final class ConfReader {
     }
 
     /** Returns the paths of the included files that were not available. */
-    public Set<String> unread() {
-        return unread;
+    public Set<String> missingIncludes() {
+        return missingIncludes;
     }
 
     /**
      * Returns a message for each environment variable whose value nats-server could not parse, with its first use and a
      * remedy. Such a variable stays unresolved. The messages do not show the values, which may be secret.
      */
-    public Collection<String> broken() {
-        return broken.values();
+    public Collection<String> unreadableVariables() {
+        return unreadableVariables.values();
     }
 
     /** What ends a sequence of settings. */
@@ -218,7 +218,7 @@ public final class ConfReader {
             boolean isReference = !variable.isEmpty() && !variable.startsWith(BCRYPT_PREFIX);
             boolean fromEnvironment =
                     isReference && openBlocks.stream().noneMatch(b -> b.containsKey(variable.substring(1)));
-            var location = new Place(file, line(start), isReference ? variable.substring(1) : null, fromEnvironment);
+            var location = new Location(file, line(start), isReference ? variable.substring(1) : null, fromEnvironment);
             block.put(name, readValue(), location);
         }
 
@@ -266,7 +266,7 @@ public final class ConfReader {
                 String content = includes.text(path);
                 if (content == null) {
                     isExact = false;
-                    unread.add(path);
+                    missingIncludes.add(path);
                     Object before = block.get("include");
                     block.put("include", before == null ? name : before + ", " + name, locationAt(start));
                     return;
@@ -277,7 +277,7 @@ public final class ConfReader {
             }
             ConfBlock content = Objects.requireNonNull(parsedIncludes.get(path));
             content.forEach((key, value) -> {
-                block.put(key, value, content.place(key));
+                block.put(key, value, content.location(key));
                 if (content.isReferenced(key)) {
                     block.markReferenced(key);
                 }
@@ -359,7 +359,7 @@ public final class ConfReader {
             Matcher number = NUMBER.matcher(text).region(start, text.length());
             if (number.lookingAt()) {
                 position = number.end();
-                Object value = Numbers.parse(number.group());
+                Object value = ConfNumbers.parse(number.group());
                 isExact &= !(value instanceof Double) && !number.group().endsWith("Z");
                 return value == null ? number.group() : value;
             }
@@ -402,17 +402,18 @@ public final class ConfReader {
                             new Parser("$" + name, "value=" + value).parse().get("value");
                     return read == null ? "" : read;
                 } catch (ConfException e) {
-                    broken.putIfAbsent(name, Messages.text("""
+                    unreadableVariables.putIfAbsent(
+                            name, Messages.format("""
                             %s: nats-server cannot read the value of the environment variable `%s`: without quotes, it
                             takes blanks, commas, brackets and `$` in it for a part of the configuration. Put quotes into
                             the value, as in %s='"..."', with a backslash before each `"` and `\\` inside.
-                            """, locationAt(start), name, Messages.plain(name)));
+                            """, locationAt(start), name, Messages.sanitize(name)));
                 } finally {
                     variableStack.pop();
                 }
             }
             isExact = false;
-            return new Unset(name);
+            return new UnresolvedVariable(name);
         }
 
         /** Returns the text from {@code start} up to the first terminator, without advancing. */
@@ -527,8 +528,8 @@ public final class ConfReader {
             position += peekWord(position, "\r\n").length();
         }
 
-        private Place locationAt(int offset) {
-            return new Place(file, line(offset), null, /* outside= */ false);
+        private Location locationAt(int offset) {
+            return new Location(file, line(offset), null, /* outside= */ false);
         }
 
         /**
@@ -547,7 +548,7 @@ public final class ConfReader {
 
         @FormatMethod
         private ConfException syntaxError(int offset, @FormatString String reason, Object... values) {
-            return new ConfException(file, line(Math.min(offset, text.length())), Messages.text(reason, values));
+            return new ConfException(file, line(Math.min(offset, text.length())), Messages.format(reason, values));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.compiler.conf;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -108,6 +108,6 @@ public final class YamlText {
         return UNQUOTED_SCALAR.matcher(value).matches()
                         && !RESERVED_WORD.matcher(value).matches()
                 ? value
-                : Messages.json(value);
+                : Messages.quoteAsJson(value);
     }
 }

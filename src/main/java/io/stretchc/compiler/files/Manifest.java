@@ -46,7 +46,7 @@ record Manifest(String topology, SortedMap<String, String> files, SortedSet<Stri
     /** Parses a manifest; empty if the text is not one. Paths that lead outside the directory are dropped. */
     static Optional<Manifest> parse(String text) {
         try {
-            JsonNode root = JsonText.read(text);
+            JsonNode root = JsonText.parse(text);
             if (!root.path("files").isObject() || !root.path("topology").isTextual()) {
                 return Optional.empty();
             }

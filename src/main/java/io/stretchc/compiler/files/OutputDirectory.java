@@ -1,9 +1,9 @@
 package io.stretchc.compiler.files;
 
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -49,16 +49,17 @@ public record OutputDirectory(Path root, String topology) {
      *
      * @param files the text of every file of the topology, by its path below the root
      */
-    public List<Change> findChanges(SortedMap<String, String> files) throws OutputException {
+    public List<FileChange> findChanges(SortedMap<String, String> files) throws OutputException {
         requireCreatable();
         Manifest previous = readManifest();
-        List<Change> changes = findWrites(files, previous);
+        List<FileChange> changes = findWrites(files, previous);
         for (Map.Entry<String, String> listed : previous.files().entrySet()) {
             String path = listed.getKey();
             String before = files.containsKey(path) ? null : readQuietly(path);
             if (before != null) {
                 boolean untouched = Sha256.hex(before).equals(listed.getValue());
-                changes.add(new Change(path, untouched ? Change.Kind.REMOVE : Change.Kind.KEEP, before, ""));
+                changes.add(
+                        new FileChange(path, untouched ? FileChange.Kind.REMOVE : FileChange.Kind.KEEP, before, ""));
             }
         }
         var digests = new TreeMap<String, String>();
@@ -77,10 +78,10 @@ public record OutputDirectory(Path root, String topology) {
      *
      * @param files the text of each file, by its path below the root
      */
-    public List<Change> findPartialChanges(SortedMap<String, String> files) throws OutputException {
+    public List<FileChange> findPartialChanges(SortedMap<String, String> files) throws OutputException {
         requireCreatable();
         Manifest previous = readManifest();
-        List<Change> changes = findWrites(files, previous);
+        List<FileChange> changes = findWrites(files, previous);
         String manifestBefore = read(Manifest.FILE_NAME);
         if (manifestBefore != null) {
             var digests = new TreeMap<>(previous.files());
@@ -91,8 +92,8 @@ public record OutputDirectory(Path root, String topology) {
         return changes;
     }
 
-    private List<Change> findWrites(SortedMap<String, String> files, Manifest previous) throws OutputException {
-        var changes = new ArrayList<Change>();
+    private List<FileChange> findWrites(SortedMap<String, String> files, Manifest previous) throws OutputException {
+        var changes = new ArrayList<FileChange>();
         for (Map.Entry<String, String> file : files.entrySet()) {
             String before = read(file.getKey());
             if (before != null && !before.equals(file.getValue())) {
@@ -103,11 +104,11 @@ public record OutputDirectory(Path root, String topology) {
         return changes;
     }
 
-    private static void addIfDifferent(String path, @Nullable String before, String after, List<Change> changes) {
+    private static void addIfDifferent(String path, @Nullable String before, String after, List<FileChange> changes) {
         if (before == null) {
-            changes.add(new Change(path, Change.Kind.ADD, "", after));
+            changes.add(new FileChange(path, FileChange.Kind.ADD, "", after));
         } else if (!before.equals(after)) {
-            changes.add(new Change(path, Change.Kind.CHANGE, before, after));
+            changes.add(new FileChange(path, FileChange.Kind.CHANGE, before, after));
         }
     }
 
@@ -115,7 +116,7 @@ public record OutputDirectory(Path root, String topology) {
      * Returns the warning codes that the version of stretchc which wrote this directory did not know; none if nothing
      * was compiled into it.
      */
-    public SortedSet<String> newer() {
+    public SortedSet<String> warningsAddedSinceCompile() {
         var all = new TreeSet<>(Manifest.of(topology, new TreeMap<>()).warnings());
         try {
             all.removeAll(readManifest().warnings());
@@ -130,31 +131,31 @@ public record OutputDirectory(Path root, String topology) {
         if (!previous.files().containsKey(path) && !text.startsWith(GENERATED_HEADER)) {
             throw new OutputException(
                     Code.FS104,
-                    Messages.text("The file %s is in the way, and stretchc did not write it.", root.resolve(path)),
+                    Messages.format("The file %s is in the way, and stretchc did not write it.", root.resolve(path)),
                     "Move it elsewhere, or use another `--out`.");
         }
     }
 
     /** Applies the changes. All new content is written before the first file is replaced. */
-    public void apply(List<Change> changes) throws OutputException {
+    public void apply(List<FileChange> changes) throws OutputException {
         if (changes.isEmpty()) {
             return;
         }
-        for (Change change : changes) {
+        for (FileChange change : changes) {
             requireRealParents(change.path());
         }
         var staged = new HashMap<String, Path>();
         try {
-            for (Change change : changes) {
+            for (FileChange change : changes) {
                 if (change.writesContent()) {
                     stage(change, staged);
                 }
             }
-            for (Change change : changes) {
+            for (FileChange change : changes) {
                 Path temporary = staged.get(change.path());
                 if (temporary != null) {
                     AtomicFile.replace(temporary, root.resolve(change.path()));
-                } else if (change.kind() == Change.Kind.REMOVE) {
+                } else if (change.kind() == FileChange.Kind.REMOVE) {
                     remove(root.resolve(change.path()));
                 }
             }
@@ -169,7 +170,7 @@ public record OutputDirectory(Path root, String topology) {
      * Writes a temporary file beside the target. Anything that has its name, such as a link, is removed and never
      * opened.
      */
-    private void stage(Change change, Map<String, Path> staged) throws IOException {
+    private void stage(FileChange change, Map<String, Path> staged) throws IOException {
         Path target = root.resolve(change.path());
         Path parent = Objects.requireNonNull(target.getParent(), "a file of a cluster has a directory");
         Files.createDirectories(parent);
@@ -212,15 +213,15 @@ public record OutputDirectory(Path root, String topology) {
         Manifest manifest = Manifest.parse(text)
                 .orElseThrow(() -> new OutputException(
                         Code.FS101,
-                        Messages.text("The manifest %s is damaged.", file),
+                        Messages.format("The manifest %s is damaged.", file),
                         "Restore it, or remove it; without it, no file of a former compile is removed."));
         if (!manifest.topology().equals(topology)) {
             throw new OutputException(
                     Code.FS102,
-                    Messages.text(
+                    Messages.format(
                             "The directory %s was compiled from `%s`, not from `%s`.",
                             root, manifest.topology(), topology),
-                    Messages.text("""
+                    Messages.format("""
     Give the clusters different names or use another `--out`; if the topology file was renamed, write its
     new name into %s.""", file));
         }
@@ -286,7 +287,7 @@ public record OutputDirectory(Path root, String topology) {
             if (Files.isSymbolicLink(directory)) {
                 throw new OutputException(
                         Code.FS101,
-                        Messages.text(
+                        Messages.format(
                                 "The output directory %s is a symbolic link; stretchc never writes through one.",
                                 directory),
                         "Replace it by a directory, or name its target with `--out`.");
@@ -301,7 +302,7 @@ public record OutputDirectory(Path root, String topology) {
     private OutputException toOutputException(IOException failure) {
         return new OutputException(
                 Code.FS101,
-                Messages.text("The output directory %s cannot be used: %s.", root, describe(failure)),
+                Messages.format("The output directory %s cannot be used: %s.", root, describe(failure)),
                 "Check that it is a directory with write permission, or name another one with `--out`.");
     }
 

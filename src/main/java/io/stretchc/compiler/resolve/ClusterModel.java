@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the directory of its files, below the output directory
  * @param servers the servers that normally run
- * @param reserves the standby servers: arbiters, stand-ins and replacements
+ * @param standbys the standby servers: arbiters, stand-ins and replacements
  * @param routes the addresses that every configuration lists as routes; empty if the only server needs no routes
  * @param leafAccount the account that leaf nodes without credentials join
  * @param remotes the connections of a leaf cluster to the backbone
@@ -39,7 +39,7 @@ public record ClusterModel(
         UniqueTag uniqueTag,
         String directory,
         List<ServerModel> servers,
-        List<ServerModel> reserves,
+        List<ServerModel> standbys,
         List<HostPort> routes,
         Access access,
         @Nullable AccountName leafAccount,
@@ -54,7 +54,7 @@ public record ClusterModel(
 
     /** Returns the servers and the standbys: everything that gets a configuration. */
     public Stream<ServerModel> all() {
-        return Stream.concat(servers.stream(), reserves.stream());
+        return Stream.concat(servers.stream(), standbys.stream());
     }
 
     /** Finds a server by name; standbys are not searched. */
@@ -63,11 +63,11 @@ public record ClusterModel(
     }
 
     /** Returns the included secret files, which exist only on the hosts, as paths relative to {@code accounts.conf}. */
-    public SortedSet<String> secrets() {
+    public SortedSet<String> secretFiles() {
         var files = new TreeSet<String>();
         all().forEach(server -> {
             if (server.extra().get("include") instanceof Setting.Text file) {
-                files.add(server.named(file.value()));
+                files.add(server.expandPlaceholders(file.value()));
             }
         });
         access.accounts().stream().flatMap(a -> a.users().stream()).forEach(user -> {
@@ -78,13 +78,16 @@ public record ClusterModel(
         return files;
     }
 
-    public String url(ServerModel server) {
-        return (tls.of("client") == null ? "nats://" : "tls://") + server.client();
+    public String clientUrl(ServerModel server) {
+        return (tls.forKind("client") == null ? "nats://" : "tls://") + server.clientAddress();
     }
 
     /** Returns the client URLs of all declared servers. */
-    public List<String> urls() {
-        return servers.stream().filter(ServerModel::declared).map(this::url).toList();
+    public List<String> clientUrls() {
+        return servers.stream()
+                .filter(ServerModel::isDeclared)
+                .map(this::clientUrl)
+                .toList();
     }
 
     /** Returns the servers with JetStream, which are the peers of the meta group. */
@@ -93,11 +96,11 @@ public record ClusterModel(
     }
 
     /** Returns the voters that match all of these placement tags. */
-    public List<ServerModel> matching(List<String> tags) {
+    public List<ServerModel> votersMatching(List<String> tags) {
         return voters().stream().filter(s -> Tag.matches(s.tags(), tags)).toList();
     }
 
-    public List<SiteName> sites(Collection<ServerName> selected) {
+    public List<SiteName> sitesOf(Collection<ServerName> selected) {
         return servers.stream()
                 .filter(s -> selected.contains(s.name()))
                 .flatMap(s -> Stream.ofNullable(s.site()))
@@ -106,12 +109,12 @@ public record ClusterModel(
     }
 
     /** Returns the servers of a site, without its standbys. */
-    public List<ServerModel> in(SiteName site) {
+    public List<ServerModel> serversIn(SiteName site) {
         return servers.stream().filter(s -> site.equals(s.site())).toList();
     }
 
     /** Returns the server with this name, or the servers of the site with this name, without standbys. */
-    public List<ServerName> named(String serverOrSite) {
+    public List<ServerName> resolveServerOrSite(String serverOrSite) {
         return servers.stream()
                 .filter(s -> s.name().text().equals(serverOrSite)
                         || String.valueOf(s.site()).equals(serverOrSite))
@@ -124,45 +127,45 @@ public record ClusterModel(
      * group of at least two, and never elects a leader on its own (2.9 to 2.15). A server without JetStream is
      * clustered if the topology declares its route port.
      */
-    public boolean lone() {
+    public boolean isStandalone() {
         return servers.size() == 1
-                && reserves.isEmpty()
+                && standbys.isEmpty()
                 && gateway == null
                 && (routes.isEmpty() || servers.get(0).votes());
     }
 
     public boolean hasMetaGroup() {
-        return !lone() && !voters().isEmpty();
+        return !isStandalone() && !voters().isEmpty();
     }
 
     public boolean hasRoutePort() {
-        return !lone() && !routes.isEmpty();
+        return !isStandalone() && !routes.isEmpty();
     }
 
-    public List<ServerModel> reserves(Role role) {
-        return reserves.stream().filter(r -> r.role() == role).toList();
+    public List<ServerModel> standbys(Role role) {
+        return standbys.stream().filter(r -> r.role() == role).toList();
     }
 
     /** Returns the later generations of a server, which take its place under new names. */
-    public List<ServerModel> replacements(String server) {
+    public List<ServerModel> replacementsOf(String server) {
         Path declaration = all().filter(s -> s.name().text().equals(server))
                 .map(ServerModel::path)
                 .findFirst()
                 .orElse(Path.ROOT);
-        return reserves(Role.REPLACEMENT).stream()
+        return standbys(Role.REPLACEMENT).stream()
                 .filter(r -> r.path().equals(declaration))
                 .toList();
     }
 
     /** Returns whether another server may run on the same host. A replacement never runs together with its original. */
-    public boolean besideAnother(ServerModel server) {
+    public boolean sharesHost(ServerModel server) {
         return all().anyMatch(other -> !other.equals(server)
                 && other.host().equals(server.host())
                 && other.role() != Role.REPLACEMENT
                 && server.role() != Role.REPLACEMENT);
     }
 
-    public ClusterModel withReserves(List<ServerModel> otherStandbys) {
+    public ClusterModel withStandbys(List<ServerModel> otherStandbys) {
         return withServers(servers, otherStandbys);
     }
 
@@ -171,17 +174,17 @@ public record ClusterModel(
      *
      * @param generation the replacements that run
      */
-    public ClusterModel replaced(SiteName site, List<ServerModel> generation) {
+    public ClusterModel withSiteReplaced(SiteName site, List<ServerModel> generation) {
         var newServers = new ArrayList<>(servers);
-        newServers.removeAll(in(site));
+        newServers.removeAll(serversIn(site));
         generation.forEach(r -> newServers.add(r.withRoleAndSite(Role.SERVER, r.site())));
         return withServers(
                 newServers,
-                reserves.stream().filter(r -> !generation.contains(r)).toList());
+                standbys.stream().filter(r -> !generation.contains(r)).toList());
     }
 
     public ClusterModel without(List<ServerModel> selected) {
-        return withServers(servers.stream().filter(s -> !selected.contains(s)).toList(), reserves);
+        return withServers(servers.stream().filter(s -> !selected.contains(s)).toList(), standbys);
     }
 
     ClusterModel withServers(List<ServerModel> otherServers, List<ServerModel> otherStandbys) {

@@ -74,7 +74,7 @@ public sealed interface FailureScope {
             var server = new ServerName(member);
             return topology.source().site(new SiteName(member)).isPresent()
                     || topology.backbone().server(server).isPresent()
-                    || ServerModel.names(topology.backbone().reserves(Role.ARBITER))
+                    || ServerModel.names(topology.backbone().standbys(Role.ARBITER))
                             .contains(server);
         }
 
@@ -97,7 +97,7 @@ public sealed interface FailureScope {
      * Returns the stored name of the scope that consists of these servers and sites: sorted and without duplicates. An
      * element may itself be a stored name, or a comma-separated list from the command line.
      */
-    static SiteName named(Collection<?> names) {
+    static SiteName encode(Collection<?> names) {
         List<String> members = names.stream()
                 .flatMap(name -> ServerSet.parse(name.toString()).members().stream())
                 .map(String::strip)
@@ -109,18 +109,18 @@ public sealed interface FailureScope {
     }
 
     /** Returns the names of the servers and sites that a stored scope consists of. */
-    static List<String> parts(SiteName stored) {
+    static List<String> decode(SiteName stored) {
         return ServerSet.parse(stored.text()).members();
     }
 
     /** Returns the topology in which a stored scope is one site, or the unchanged topology if a member is unknown. */
-    static ResolvedTopology in(ResolvedTopology topology, SiteName stored) {
+    static ResolvedTopology regroupIfKnown(ResolvedTopology topology, SiteName stored) {
         FailureScope scope = of(topology, stored);
         return scope.findUnknownMembers(topology).isEmpty() ? scope.applyTo(topology) : topology;
     }
 
     /** Returns the topology in which a stored scope is one site; see {@link #applyTo} for unknown members. */
-    static ResolvedTopology withUndeclared(ResolvedTopology topology, SiteName stored) {
+    static ResolvedTopology regroup(ResolvedTopology topology, SiteName stored) {
         return of(topology, stored).applyTo(topology);
     }
 }

@@ -27,13 +27,13 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
 
     /** Returns a copy with additional standby servers. One whose name and role already exist is skipped. */
     public ResolvedTopology withStandbys(List<ServerModel> standbys) {
-        var combined = new ArrayList<>(backbone.reserves());
+        var combined = new ArrayList<>(backbone.standbys());
         for (ServerModel standby : standbys) {
             if (combined.stream().noneMatch(r -> r.name().equals(standby.name()) && r.role() == standby.role())) {
                 combined.add(standby);
             }
         }
-        return new ResolvedTopology(source, backbone.withReserves(combined), leafClusters, doubts);
+        return new ResolvedTopology(source, backbone.withStandbys(combined), leafClusters, doubts);
     }
 
     /** Returns whether the servers of a cluster are unknown, because the part that lists them has a schema error. */
@@ -50,7 +50,7 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
         for (Site site : source.sites()) {
             for (ServerSpec spec : site.servers()) {
                 for (int generation = 0; generation <= spec.generation(); generation++) {
-                    names.add(spec.nameIn(generation));
+                    names.add(spec.nameForGeneration(generation));
                 }
             }
         }

@@ -37,7 +37,7 @@ public record Resolver(Topology topology, Doubts doubts) {
         var leafClusters = new ArrayList<ClusterModel>();
         Path.ROOT
                 .child("leaf_clusters")
-                .each(
+                .forEachItem(
                         topology.leafClusters(),
                         (leaf, leafPath) -> leafClusters.add(resolveLeafCluster(leaf, backbone, leafPath)));
         return new ResolvedTopology(topology, backbone, leafClusters, doubts);
@@ -47,15 +47,15 @@ public record Resolver(Topology topology, Doubts doubts) {
         var servers = new ArrayList<ServerModel>();
         var standbys = new ArrayList<ServerModel>();
         UniqueTag uniqueTag = topology.cluster().uniqueTag();
-        Path.ROOT.child("sites").each(topology.sites(), (site, sitePath) -> {
-            ServerSettings defaults = site.defaults().over(topology.defaults());
-            sitePath.child("servers").each(site.servers(), (spec, path) -> {
+        Path.ROOT.child("sites").forEachItem(topology.sites(), (site, sitePath) -> {
+            ServerSettings defaults = site.defaults().inheritFrom(topology.defaults());
+            sitePath.child("servers").forEachItem(site.servers(), (spec, path) -> {
                 for (int generation = spec.generation();
                         generation <= spec.generation() + site.replacements();
                         generation++) {
                     Role role = generation == spec.generation() ? Role.SERVER : Role.REPLACEMENT;
-                    ServerModel server =
-                            resolveServer(spec, spec.nameIn(generation), role, site, defaults, uniqueTag, path);
+                    ServerModel server = resolveServer(
+                            spec, spec.nameForGeneration(generation), role, site, defaults, uniqueTag, path);
                     if (role == Role.SERVER) {
                         servers.add(server);
                     } else {
@@ -63,17 +63,17 @@ public record Resolver(Topology topology, Doubts doubts) {
                     }
                 }
             });
-            sitePath.child("arbiters").each(site.arbiters(), (spec, path) -> {
+            sitePath.child("arbiters").forEachItem(site.arbiters(), (spec, path) -> {
                 standbys.add(resolveServer(spec, spec.currentName(), Role.ARBITER, site, defaults, uniqueTag, path));
             });
-            sitePath.child("stand_ins").each(site.standIns(), (spec, path) -> {
+            sitePath.child("stand_ins").forEachItem(site.standIns(), (spec, path) -> {
                 standbys.add(resolveServer(
                         spec, currentNameOf(spec.name()), Role.STAND_IN, site, defaults, uniqueTag, path));
             });
         });
         Stream<ServerSettings> settings = topology.sites().stream()
                 .flatMap(site -> site.servers().stream()
-                        .map(s -> s.settings().over(site.defaults()).over(topology.defaults())));
+                        .map(s -> s.settings().inheritFrom(site.defaults()).inheritFrom(topology.defaults())));
         var cluster = topology.cluster();
         return new ClusterModel(
                 cluster.name(),
@@ -116,12 +116,12 @@ public record Resolver(Topology topology, Doubts doubts) {
 
     private ClusterModel resolveLeafCluster(LeafCluster leaf, ClusterModel backbone, Path leafPath) {
         var servers = new ArrayList<ServerModel>();
-        leafPath.child("servers").each(leaf.servers(), (spec, path) -> {
+        leafPath.child("servers").forEachItem(leaf.servers(), (spec, path) -> {
             servers.add(resolveServer(
                     spec, spec.currentName(), Role.SERVER, null, leaf.defaults(), leaf.uniqueTag(), path));
         });
         Stream<ServerSettings> settings =
-                leaf.servers().stream().map(s -> s.settings().over(leaf.defaults()));
+                leaf.servers().stream().map(s -> s.settings().inheritFrom(leaf.defaults()));
         return new ClusterModel(
                 leaf.name(),
                 leaf.domain(),
@@ -158,7 +158,7 @@ public record Resolver(Topology topology, Doubts doubts) {
         return servers.stream()
                 .filter(s ->
                         countBySite.merge(s.site(), 1, Integer::sum) <= (perSite == null ? servers.size() : perSite))
-                .map(ServerModel::route)
+                .map(ServerModel::routeAddress)
                 .toList();
     }
 
@@ -173,7 +173,7 @@ public record Resolver(Topology topology, Doubts doubts) {
             ServerSettings defaults,
             UniqueTag uniqueTag,
             Path path) {
-        ServerSettings settings = spec.settings().over(defaults);
+        ServerSettings settings = spec.settings().inheritFrom(defaults);
         Site tagSource = role.votesOnly() ? null : site;
         String dc = spec.dc() == null && tagSource != null ? tagSource.dc() : spec.dc();
         String region = spec.region() == null && tagSource != null ? tagSource.region() : spec.region();
@@ -199,8 +199,8 @@ public record Resolver(Topology topology, Doubts doubts) {
                 settings.host() == null ? "127.0.0.1" : settings.host(),
                 settings.listen() == null ? "0.0.0.0" : settings.listen(),
                 settings.advertise() != null && settings.advertise(),
-                settings.ports().over(Ports.USUAL),
-                ServerModel.named(
+                settings.ports().inheritFrom(Ports.DEFAULT),
+                ServerModel.expandPlaceholders(
                         settings.storeDir() == null ? "./{server}" : settings.storeDir(), storeOwner, siteName),
                 settings.monitoring(),
                 settings.limits(),

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A server with all defaults applied.
  *
  * @param site the site that it counts to, which a {@link FailureScope} may replace; null in leaf clusters
- * @param home the site that declares it, even while {@code site} is a failure scope
+ * @param declaredSite the site that declares it, even while {@code site} is a failure scope
  * @param advertise whether it advertises its host instead of its listen address
  * @param votes whether it runs JetStream, and so is a peer of the meta group
  * @param tags as written, in order; arbiters and stand-ins always have the tag that excludes streams
@@ -28,7 +28,7 @@ public record ServerModel(
         ServerName name,
         Role role,
         @Nullable SiteName site,
-        @Nullable SiteName home,
+        @Nullable SiteName declaredSite,
         String host,
         String listen,
         boolean advertise,
@@ -43,13 +43,13 @@ public record ServerModel(
         Path path,
         boolean doubtful) {
     public ServerModel {
-        tags = role.votesOnly() && tags.stream().map(Tag::fold).noneMatch(Tag.NO_STREAMS::equals)
+        tags = role.votesOnly() && tags.stream().map(Tag::normalize).noneMatch(Tag.NO_STREAMS::equals)
                 ? Stream.concat(tags.stream(), Stream.of(Tag.NO_STREAMS)).toList()
                 : List.copyOf(tags);
     }
 
     /** Returns a server that was removed from the topology, of which at most the host and store directory are known. */
-    public static ServerModel former(ServerName name, Role role, SiteName site, String host, String storeDir) {
+    public static ServerModel undeclared(ServerName name, Role role, SiteName site, String host, String storeDir) {
         return new ServerModel(
                 name,
                 role,
@@ -60,7 +60,7 @@ public record ServerModel(
                 /* advertise= */ false,
                 Ports.NONE,
                 storeDir,
-                Monitoring.USUAL,
+                Monitoring.DEFAULT,
                 Limits.NONE,
                 /* votes= */ true,
                 null,
@@ -75,22 +75,22 @@ public record ServerModel(
     }
 
     /** Returns false for a placeholder of which only the name is known. */
-    public boolean declared() {
+    public boolean isDeclared() {
         return !host.isEmpty();
     }
 
     /**
-     * Returns whether {@link ReserveFactory} created this arbiter or stand-in, instead of the topology declaring it.
+     * Returns whether {@link StandbyFactory} created this arbiter or stand-in, instead of the topology declaring it.
      */
-    public boolean derived() {
-        return role.votesOnly() && declared() && path.equals(Path.ROOT);
+    public boolean isDerived() {
+        return role.votesOnly() && isDeclared() && path.equals(Path.ROOT);
     }
 
-    public HostPort client() {
+    public HostPort clientAddress() {
         return new HostPort(host, ports.client());
     }
 
-    public HostPort route() {
+    public HostPort routeAddress() {
         return new HostPort(host, ports.cluster());
     }
 
@@ -99,7 +99,7 @@ public record ServerModel(
                 name,
                 newRole,
                 newSite,
-                home,
+                declaredSite,
                 host,
                 listen,
                 advertise,
@@ -123,25 +123,27 @@ public record ServerModel(
      * @param runningTags the tags that the running server reports
      * @param original the server that this one stands in for; null if the topology does not declare it
      */
-    public boolean standsIn(List<String> runningTags, @Nullable ServerModel original) {
+    public boolean isRunningAsStandIn(List<String> runningTags, @Nullable ServerModel original) {
         if (original == null) {
-            return Tag.sameOpen(tags, runningTags);
+            return Tag.areEquivalentIgnoringDrain(tags, runningTags);
         }
-        boolean differsByAllTags = Tag.same(tags, runningTags) && !Tag.same(original.tags, runningTags);
-        boolean differsByOtherTags = Tag.sameOpen(tags, runningTags) && !Tag.sameOpen(original.tags, runningTags);
+        boolean differsByAllTags =
+                Tag.areEquivalent(tags, runningTags) && !Tag.areEquivalent(original.tags, runningTags);
+        boolean differsByOtherTags = Tag.areEquivalentIgnoringDrain(tags, runningTags)
+                && !Tag.areEquivalentIgnoringDrain(original.tags, runningTags);
         return differsByAllTags || differsByOtherTags;
     }
 
     /** Replaces {@code {server}} and {@code {site}} with the name and the site of this server. */
-    public String named(String text) {
-        return named(text, name.text(), site);
+    public String expandPlaceholders(String text) {
+        return expandPlaceholders(text, name.text(), site);
     }
 
-    static String named(String text, String server, @Nullable SiteName site) {
+    static String expandPlaceholders(String text, String server, @Nullable SiteName site) {
         return text.replace("{server}", server).replace("{site}", site == null ? "" : site.text());
     }
     /** Returns the path of its configuration, below the directory of the cluster. */
-    public String file() {
+    public String configPath() {
         return role.directory() + "/" + name + ".conf";
     }
 }

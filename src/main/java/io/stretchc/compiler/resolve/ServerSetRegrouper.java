@@ -34,7 +34,7 @@ final class ServerSetRegrouper {
                     remaining.add(server);
                 }
             }
-            sites.add(site.with(remaining));
+            sites.add(site.withServers(remaining));
         }
         sites.add(new Site(
                 newSite,
@@ -47,7 +47,7 @@ final class ServerSetRegrouper {
                 List.of(),
                 replacements));
         return new ResolvedTopology(
-                topology.source().with(sites), regroupBackbone(moved), topology.leafClusters(), topology.doubts());
+                topology.source().withSites(sites), regroupBackbone(moved), topology.leafClusters(), topology.doubts());
     }
 
     private ClusterModel regroupBackbone(List<ServerSpec> moved) {
@@ -55,9 +55,9 @@ final class ServerSetRegrouper {
         var servers = new ArrayList<>(reassign(backbone.servers(), moved));
         for (String name : scope.findUnknownMembers(topology)) {
             // Only the name of an undeclared server is known, not its host or store directory.
-            servers.add(ServerModel.former(new ServerName(name), Role.SERVER, newSite, "", ""));
+            servers.add(ServerModel.undeclared(new ServerName(name), Role.SERVER, newSite, "", ""));
         }
-        return backbone.withServers(List.copyOf(servers), reassign(backbone.reserves(), moved));
+        return backbone.withServers(List.copyOf(servers), reassign(backbone.standbys(), moved));
     }
 
     private List<ServerModel> reassign(List<ServerModel> servers, List<ServerSpec> moved) {

@@ -9,7 +9,7 @@ import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.language.schema.JsonView;
 import io.stretchc.language.syntax.SourceNode;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -173,7 +173,7 @@ public final class TopologyDraft {
     private void upgrade() {
         ObjectNode cluster = root.withObject("/cluster");
         ServerVersion.parse(cluster.path("server_version").asText())
-                .flatMap(KnownReleases::newestOfNext)
+                .flatMap(KnownVersions::newestOfNextMinor)
                 .ifPresent(next -> cluster.put("server_version", next.toString()));
     }
 

@@ -108,11 +108,11 @@ final class RandomDrillGenerator {
                     .remove(choices.below(remaining.size(), "server " + i))
                     .text());
         }
-        return FailureScope.named(lost);
+        return FailureScope.encode(lost);
     }
 
     private static List<ServerName> findSurvivors(ResolvedTopology topology, SiteName lostScope) {
-        return FailureScope.in(topology, lostScope).backbone().voters().stream()
+        return FailureScope.regroupIfKnown(topology, lostScope).backbone().voters().stream()
                 .filter(voter -> !lostScope.equals(voter.site()))
                 .map(ServerModel::name)
                 .sorted()
@@ -140,7 +140,7 @@ final class RandomDrillGenerator {
 
     private boolean isIntact(SiteName site) {
         return voters.stream()
-                .filter(voter -> site.equals(voter.home()))
+                .filter(voter -> site.equals(voter.declaredSite()))
                 .allMatch(voter -> survivors.contains(voter.name()));
     }
 

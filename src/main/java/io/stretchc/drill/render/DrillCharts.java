@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.lab.ledger.StreamTimeline;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,15 +88,15 @@ final class DrillCharts {
             long nanos = phase.getValue();
             segments.add(new Segment(
                     phase.getKey(),
-                    Messages.seconds(nanos),
+                    Messages.formatSeconds(nanos),
                     pixels(start * pixelsPerNano),
                     pixels(nanos * pixelsPerNano),
                     "part" + segments.size()));
             start += nanos;
         }
         return new RecoveryChart(
-                (rto.allStreamsRecovered() ? "" : "more than ") + Messages.seconds(rto.total()),
-                Messages.seconds(rto.fullReplication()),
+                (rto.allStreamsRecovered() ? "" : "more than ") + Messages.formatSeconds(rto.total()),
+                Messages.formatSeconds(rto.fullReplication()),
                 segments,
                 ticks(0, rto.total() / 1e9, 0));
     }
@@ -108,7 +108,7 @@ final class DrillCharts {
         int scale = chooseScale(stream.acksPerSecond());
         double disruptionSecond = Milestone.disruptionTime(milestones).orElse(0L) / 1e9;
         return new StreamChart(
-                Messages.shown(stream.name()),
+                Messages.escapeControls(stream.name()),
                 stream.acked(),
                 DrillText.describeOutage(stream),
                 scale,

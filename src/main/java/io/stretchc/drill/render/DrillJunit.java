@@ -3,10 +3,10 @@ package io.stretchc.drill.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Stage;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +39,7 @@ public final class DrillJunit {
 
     public static String render(List<DrillReport> reports) {
         List<TestSuite> suites = reports.stream().map(DrillJunit::testSuite).toList();
-        return Template.html(PackagedText.of("render/junit.xml.j2")).render(JsonResult.toMap(new TestSuites(suites)));
+        return Template.html(PackagedText.read("render/junit.xml.j2")).render(JsonResult.toMap(new TestSuites(suites)));
     }
 
     private static TestSuite testSuite(DrillReport report) {
@@ -49,7 +49,10 @@ public final class DrillJunit {
             cases.add(testCase(stage.name(), stage.nanos(), failure, stage.output()));
         }
         cases.add(testCase(
-                "outcome", 0, report.outcome().good() ? "" : report.outcome().title(), report.failures()));
+                "outcome",
+                0,
+                report.outcome().isSuccess() ? "" : report.outcome().title(),
+                report.failures()));
         return new TestSuite(
                 "drill " + report.scenario() + " " + report.version(),
                 "drill." + report.scenario().replace(' ', '.') + "-"
@@ -60,8 +63,10 @@ public final class DrillJunit {
     }
 
     private static TestCase testCase(String name, long nanos, String failure, List<String> output) {
-        String text =
-                output.stream().flatMap(String::lines).map(Messages::shown).collect(Collectors.joining("\n"));
+        String text = output.stream()
+                .flatMap(String::lines)
+                .map(Messages::escapeControls)
+                .collect(Collectors.joining("\n"));
         return new TestCase(name, seconds(nanos), failure, text);
     }
 

@@ -5,10 +5,10 @@ import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.lab.ledger.StreamTimeline;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.render.Columns;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
+import io.stretchc.render.TextTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,42 +20,45 @@ public final class DrillText {
 
     public static String of(DrillReport report, Screen screen) {
         var text = new TextLines();
-        String subtitle = Messages.shown(report.subtitle());
+        String subtitle = Messages.escapeControls(report.subtitle());
         String outcome = report.outcome().title();
-        text.line(
+        text.addLine(
                 "%s, nats-server %s, %s %s: %s.",
-                Messages.shown(report.cluster()), report.version(), report.scenario(), subtitle, outcome);
-        report.failures().forEach(f -> text.add(screen.paragraph("  ! ", "    ", Messages.shown(f))));
-        var columns = screen.table().add("technique", report.technique().isEmpty() ? "none" : report.technique());
+                Messages.escapeControls(report.cluster()), report.version(), report.scenario(), subtitle, outcome);
+        report.failures().forEach(f -> text.add(screen.wrapParagraph("  ! ", "    ", Messages.escapeControls(f))));
+        var columns = screen.newTable().addRow("technique", report.technique().isEmpty() ? "none" : report.technique());
         Rto rto = report.rto();
         if (rto != null) {
             String qualifier = rto.allStreamsRecovered() ? "" : "more than ";
-            columns.add(
-                    "RTO", qualifier + Messages.seconds(rto.total()) + " until every stream accepted messages again");
-            columns.add(
+            columns.addRow(
+                    "RTO",
+                    qualifier + Messages.formatSeconds(rto.total()) + " until every stream accepted messages again");
+            columns.addRow(
                     "",
-                    "detection " + Messages.seconds(rto.detection()) + ", plan " + Messages.seconds(rto.planning())
-                            + ", meta leader " + Messages.seconds(rto.metaElection()) + ", streams "
-                            + Messages.seconds(rto.streamRecovery()));
-            columns.add("healthy again", Messages.seconds(rto.fullReplication()) + " after the loss");
+                    "detection " + Messages.formatSeconds(rto.detection()) + ", plan "
+                            + Messages.formatSeconds(rto.planning())
+                            + ", meta leader " + Messages.formatSeconds(rto.metaElection()) + ", streams "
+                            + Messages.formatSeconds(rto.streamRecovery()));
+            columns.addRow("healthy again", Messages.formatSeconds(rto.fullReplication()) + " after the loss");
         }
         Rpo rpo = report.rpo();
         if (rpo != null) {
-            columns.add("RPO", describeRpo(rpo));
+            columns.addRow("RPO", describeRpo(rpo));
         }
-        report.appliedPlans().forEach(a -> columns.add("apply " + a.scenario(), describeApply(a)));
-        text.add(columns.text("  "));
+        report.appliedPlans().forEach(a -> columns.addRow("apply " + a.scenario(), describeApply(a)));
+        text.add(columns.render("  "));
         for (StreamTimeline stream : report.streams()) {
-            String name = Messages.shown(stream.name());
-            text.line("  %s: %s acknowledged, longest without an ack %s", name, stream.acked(), describeOutage(stream));
+            String name = Messages.escapeControls(stream.name());
+            text.addLine(
+                    "  %s: %s acknowledged, longest without an ack %s", name, stream.acked(), describeOutage(stream));
         }
-        return screen.lines(text.toString());
+        return screen.wrapLines(text.toString());
     }
 
     /** Renders a table with one row for each drill, followed by their failures. */
     public static String table(List<DrillReport> reports, Screen screen) {
-        Columns table = screen.table();
-        table.add(
+        TextTable table = screen.newTable();
+        table.addRow(
                 "version",
                 "scenario",
                 "technique",
@@ -83,19 +86,21 @@ public final class DrillText {
                                 rto.streamRecovery(),
                                 rto.total(),
                                 rto.fullReplication())
-                        .forEach(t -> cells.add(Messages.seconds(t)));
+                        .forEach(t -> cells.add(Messages.formatSeconds(t)));
             }
             cells.add(report.rpo() == null ? "-" : String.valueOf(report.rpo().lost()));
             long addedMillis = report.appliedPlans().isEmpty()
                     ? AppliedPlan.UNKNOWN
                     : report.appliedPlans().get(0).addedMillis();
             cells.add(addedMillis < 0 ? "-" : addedMillis + " ms");
-            table.add(cells.toArray(String[]::new));
+            table.addRow(cells.toArray(String[]::new));
         }
-        var text = new StringBuilder(table.text(""));
+        var text = new StringBuilder(table.render(""));
         for (DrillReport report : reports) {
             String drill = report.version() + " " + report.scenario() + ": ";
-            report.failures().forEach(f -> text.append(screen.paragraph("  ! ", "    ", drill + Messages.shown(f))));
+            report.failures()
+                    .forEach(
+                            f -> text.append(screen.wrapParagraph("  ! ", "    ", drill + Messages.escapeControls(f))));
         }
         return text.toString();
     }
@@ -104,13 +109,13 @@ public final class DrillText {
         if (rpo.lost() == 0) {
             return "0 messages lost";
         }
-        return Messages.text(
+        return Messages.format(
                 "%s messages lost, %s; survivors held or acknowledged %s of them",
-                rpo.lost(), Messages.seconds(Math.round(rpo.seconds() * 1e9)), rpo.lostUnexpectedly());
+                rpo.lost(), Messages.formatSeconds(Math.round(rpo.seconds() * 1e9)), rpo.lostUnexpectedly());
     }
 
     static String describeApply(AppliedPlan apply) {
-        return Messages.seconds(apply.millis() * 1_000_000) + " in "
+        return Messages.formatSeconds(apply.millis() * 1_000_000) + " in "
                 + apply.steps().size() + " steps"
                 + (apply.isOverheadKnown() ? "; stretchc added " + apply.addedMillis() + " ms" : "")
                 + (apply.kills() == 0 ? "" : ", killed " + apply.kills() + " times")
@@ -118,7 +123,7 @@ public final class DrillText {
     }
 
     static String describeOutage(StreamTimeline stream) {
-        return Messages.seconds(stream.longestOutage().nanos())
+        return Messages.formatSeconds(stream.longestOutage().nanos())
                 + (stream.longestOutage().ended() ? "" : ", until the end");
     }
 }

@@ -1,15 +1,15 @@
 package io.stretchc.drill.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.drill.report.Stage;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.render.HtmlTemplate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,16 +90,16 @@ public final class HtmlDrill {
                 .map(stream -> DrillCharts.streamChart(stream, report.milestones()))
                 .toList();
         var page = new Page(
-                "Drill: " + report.scenario() + " " + Messages.shown(report.subtitle()),
-                Messages.shown(report.cluster()),
+                "Drill: " + report.scenario() + " " + Messages.escapeControls(report.subtitle()),
+                Messages.escapeControls(report.cluster()),
                 report.version(),
                 report.technique().isEmpty() ? "none" : report.technique(),
                 report.startedAt().replaceFirst("\\.\\d+Z$", "Z"),
                 report.rate(),
                 report.killApply(),
                 report.outcome().title(),
-                report.outcome().good() ? "safe" : "failed",
-                report.failures().stream().map(Messages::shown).toList(),
+                report.outcome().isSuccess() ? "safe" : "failed",
+                report.failures().stream().map(Messages::escapeControls).toList(),
                 rpo == null ? "?" : String.valueOf(rpo.lost()),
                 explainLostMessages(rpo),
                 report.planReadingMinutes(),
@@ -129,7 +129,7 @@ public final class HtmlDrill {
         long disruptionAt = Milestone.disruptionTime(milestones).orElse(0L);
         var rows = new ArrayList<MilestoneRow>();
         for (Milestone milestone : milestones) {
-            String after = Messages.seconds(milestone.at() - disruptionAt);
+            String after = Messages.formatSeconds(milestone.at() - disruptionAt);
             rows.add(new MilestoneRow(rows.size() + 1, milestone.kind().title(), after));
         }
         return rows;
@@ -153,19 +153,19 @@ public final class HtmlDrill {
             case DECLINED -> "declined";
             case DELETED -> "deleted";
         };
-        return new StepRow(Messages.shown(step.step()), formatMillis(step.millis()), result);
+        return new StepRow(Messages.escapeControls(step.step()), formatMillis(step.millis()), result);
     }
 
     private static StageBlock stageBlock(Stage stage) {
         return new StageBlock(
                 stage.name(),
-                stage.command().stream().map(ShownWord::of).collect(Collectors.joining(" ")),
+                stage.command().stream().map(DisplayedArgument::quote).collect(Collectors.joining(" ")),
                 stage.exitCode(),
                 stage.asExpected(),
-                Messages.seconds(stage.nanos()),
+                Messages.formatSeconds(stage.nanos()),
                 stage.asExpected()
                         ? List.of()
-                        : stage.output().stream().map(Messages::shown).toList());
+                        : stage.output().stream().map(Messages::escapeControls).toList());
     }
 
     private static String formatMillis(long millis) {

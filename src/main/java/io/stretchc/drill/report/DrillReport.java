@@ -49,23 +49,23 @@ public record DrillReport(
          * else passed.
          */
         @JsonProperty("refused_as_it_must")
-        REFUSED_AS_IT_MUST,
+        REFUSED_AS_EXPECTED,
         /** An invariant was violated, or a guarantee to the writers. */
         @JsonProperty("broken")
-        BROKEN,
+        GUARANTEE_VIOLATED,
         /** A command failed, or a wait timed out. */
         @JsonProperty("stopped")
         STOPPED;
 
-        public boolean good() {
-            return this == PASSED || this == REFUSED_AS_IT_MUST;
+        public boolean isSuccess() {
+            return this == PASSED || this == REFUSED_AS_EXPECTED;
         }
 
         public String title() {
             return switch (this) {
                 case PASSED -> "passed";
-                case REFUSED_AS_IT_MUST -> "refused, as this version must";
-                case BROKEN -> "broken";
+                case REFUSED_AS_EXPECTED -> "refused, as this version must";
+                case GUARANTEE_VIOLATED -> "broken";
                 case STOPPED -> "stopped";
             };
         }

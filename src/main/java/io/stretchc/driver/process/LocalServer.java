@@ -54,7 +54,7 @@ public record LocalServer(
     }
 
     /** Returns the name of the site, or of the cluster if that has no sites. */
-    public String place() {
+    public String location() {
         return site == null ? cluster : site.text();
     }
 
@@ -64,7 +64,7 @@ public record LocalServer(
     }
 
     /** Returns this server with another nats-server version. */
-    public LocalServer on(ServerVersion newVersion, Path newBinary) {
+    public LocalServer withVersion(ServerVersion newVersion, Path newBinary) {
         return new LocalServer(
                 name,
                 role,

@@ -42,7 +42,7 @@ public final class Processes {
      * Finds the running processes of these servers. The result has the order of the servers, since process ids wrap
      * around.
      */
-    public static Map<LocalServer, ProcessHandle> of(List<LocalServer> servers) {
+    public static Map<LocalServer, ProcessHandle> findRunning(List<LocalServer> servers) {
         var byCommand = new HashMap<List<String>, ProcessHandle>();
         try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
             all.forEach(p -> readCommandLine(p).ifPresent(c -> byCommand.put(c, p)));
@@ -84,7 +84,7 @@ public final class Processes {
     }
 
     /** Returns whether a process runs that was started with a configuration below a directory. */
-    public static boolean runsBelow(Path directory) {
+    public static boolean isAnyRunningBelow(Path directory) {
         return !findByCommandLine(c -> isServerBelow(directory, c)).isEmpty();
     }
 
@@ -154,12 +154,12 @@ public final class Processes {
     /** Starts a server and waits until its process is recognised by its command line. */
     public static void startAndWait(LocalServer server, Path directory, Map<String, String> environment)
             throws LocalServerException {
-        awaitTakenOver(Map.of(server, start(server, directory, environment)));
+        awaitIdentifiable(Map.of(server, start(server, directory, environment)));
     }
 
     /** Kills servers with SIGKILL, which acts like a power cut. Returns those that were running. */
     public static List<LocalServer> kill(List<LocalServer> servers) throws LocalServerException {
-        Map<LocalServer, ProcessHandle> running = of(servers);
+        Map<LocalServer, ProcessHandle> running = findRunning(servers);
         running.forEach((server, process) -> {
             LOG.debug("Killing {}, process {}", server.label(), process.pid());
             process.destroyForcibly();
@@ -180,8 +180,8 @@ public final class Processes {
      *
      * @return whether the server was running
      */
-    public static boolean end(LocalServer server) throws LocalServerException {
-        ProcessHandle process = of(List.of(server)).get(server);
+    public static boolean terminate(LocalServer server) throws LocalServerException {
+        ProcessHandle process = findRunning(List.of(server)).get(server);
         if (process == null) {
             return false;
         }
@@ -200,7 +200,7 @@ public final class Processes {
      */
     public static List<LocalServer> stopInLameDuckMode(List<LocalServer> servers, Duration timeout)
             throws LocalServerException {
-        Map<LocalServer, ProcessHandle> running = of(servers);
+        Map<LocalServer, ProcessHandle> running = findRunning(servers);
         for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
             if (!trySignal(entry.getKey(), "ldm", entry.getValue())) {
                 throw LocalServerException.unreachable(
@@ -223,9 +223,9 @@ public final class Processes {
      * Waits until started processes can be identified as their servers. Until then they are {@code ip} or {@code
      * setsid}, which execute the server in place. A process that has exited is not waited for.
      */
-    public static void awaitTakenOver(Map<LocalServer, Process> started) {
+    public static void awaitIdentifiable(Map<LocalServer, Process> started) {
         for (int i = 0; i < MAX_POLLS; i++) {
-            Map<LocalServer, ProcessHandle> identified = of(List.copyOf(started.keySet()));
+            Map<LocalServer, ProcessHandle> identified = findRunning(List.copyOf(started.keySet()));
             List<Process> pending = started.entrySet().stream()
                     .filter(e ->
                             !identified.containsKey(e.getKey()) && e.getValue().isAlive())
@@ -240,7 +240,7 @@ public final class Processes {
 
     /** Makes a server reload its configuration, by a signal. The server logs which changes need a restart. */
     public static void reload(LocalServer server) throws LocalServerException {
-        ProcessHandle process = of(List.of(server)).get(server);
+        ProcessHandle process = findRunning(List.of(server)).get(server);
         if (process == null || !trySignal(server, "reload", process)) {
             throw LocalServerException.unreachable(
                     "Server `" + server.name() + "` did not accept the signal to reload its configuration.");
@@ -251,7 +251,7 @@ public final class Processes {
         LOG.debug("Sending the signal {} to {}, process {}", signal, server.label(), process.pid());
         return ProcessRunner.run(
                         Duration.ofSeconds(10), server.binary().toString(), "--signal", signal + "=" + process.pid())
-                .ok();
+                .isSuccess();
     }
 
     /**
@@ -263,7 +263,7 @@ public final class Processes {
     static boolean awaitExit(LocalServer server, ProcessHandle process, Duration timeout) {
         long maxPolls = Math.max(1, timeout.toMillis() / POLL_INTERVAL.toMillis());
         for (long i = 0; i < maxPolls; i++) {
-            if (hasExitedAfterPoll(process) || of(List.of(server)).isEmpty()) {
+            if (hasExitedAfterPoll(process) || findRunning(List.of(server)).isEmpty()) {
                 return true;
             }
         }

@@ -6,9 +6,9 @@ import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.LedgerException;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
@@ -28,16 +28,16 @@ public final class LedgerCodec {
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.SPARSE, ENTRY);
 
     /** Formats the header, which is the first line, without a line break. */
-    public String line(Header header) {
+    public String line(LedgerHeader header) {
         ObjectNode fields =
                 JsonNodeFactory.instance.objectNode().put(ENTRY, HEADER).put("format", FORMAT);
         fields.setAll(MAPPER.toTree(header));
-        return JsonText.line(fields);
+        return JsonText.toLine(fields);
     }
 
     /** Formats an entry, without a line break. */
     public String line(LedgerEntry entry) {
-        return JsonText.line(MAPPER.toTree(entry));
+        return JsonText.toLine(MAPPER.toTree(entry));
     }
 
     public LedgerIndex read(InputStream in) throws LedgerException, IOException {
@@ -58,7 +58,7 @@ public final class LedgerCodec {
                 throw new LedgerException(
                         "Line " + number + " is not a line that `stretchc lab load` writes: " + e.getMessage() + ".");
             }
-            index.tear();
+            index.markTorn();
         } catch (LedgerException e) {
             throw new LedgerException("Line " + number + " contradicts the lines before it: " + e.getMessage()
                     + ". A ledger must not be edited.");
@@ -69,7 +69,7 @@ public final class LedgerCodec {
         return index;
     }
 
-    private static Header header(String line) throws FormatException {
+    private static LedgerHeader header(String line) throws FormatException {
         ObjectNode fields = MAPPER.parseObject(line);
         if (!HEADER.equals(fields.path(ENTRY).asText())) {
             throw new FormatException("a ledger begins with its header");
@@ -77,6 +77,6 @@ public final class LedgerCodec {
         if (fields.path("format").intValue() != FORMAT) {
             throw new FormatException("its format is " + fields.get("format") + ", and this stretchc reads " + FORMAT);
         }
-        return MAPPER.read(fields, Header.class);
+        return MAPPER.read(fields, LedgerHeader.class);
     }
 }

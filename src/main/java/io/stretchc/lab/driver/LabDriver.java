@@ -10,8 +10,8 @@ import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -46,7 +46,7 @@ public record LabDriver(
     @Override
     public Outcome start(StartServer action) {
         return withServer(action.server(), action.role(), (lab, server) -> {
-            if (Processes.of(List.of(server)).isEmpty()) {
+            if (Processes.findRunning(List.of(server)).isEmpty()) {
                 if (action.blank()) {
                     lab.wipe(List.of(server));
                 }
@@ -67,7 +67,7 @@ public record LabDriver(
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), (lab, server) -> {
-            Processes.end(server);
+            Processes.terminate(server);
             lab.start(List.of(server));
             return acted("restarted", action.server(), "");
         });
@@ -77,17 +77,17 @@ public record LabDriver(
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), (lab, server) -> {
             Path binary = binaries.of(action.to());
-            Processes.end(server);
+            Processes.terminate(server);
             if (ServerFile.addFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
                 return failure;
             }
-            lab.start(List.of(lab.change(server, action.to(), binary)));
+            lab.start(List.of(lab.changeVersion(server, action.to(), binary)));
             return acted("restarted", action.server(), " with nats-server " + action.to());
         });
     }
 
     private static Outcome acted(String verb, ServerName server, String detail) {
-        return new Outcome.Acted("the lab " + verb + " " + Messages.of(server) + detail + ".");
+        return new Outcome.Acted("the lab " + verb + " " + Messages.quote(server) + detail + ".");
     }
 
     /** Applies an operation to the running process that matches the name and role, or else to the declared server. */
@@ -97,7 +97,7 @@ public record LabDriver(
                 lab -> Stream.concat(
                         lab.running().keySet().stream().filter(s -> s.matches(server, role)),
                         lab.state().servers().stream().filter(s -> s.role() == role)),
-                "The lab has no server " + Messages.of(server) + "; start the lab again from the current topology.",
+                "The lab has no server " + Messages.quote(server) + "; start the lab again from the current topology.",
                 operation);
     }
 
@@ -106,7 +106,7 @@ public record LabDriver(
         return withOpenLab(
                 server,
                 lab -> lab.running().keySet().stream(),
-                "The lab is not running " + Messages.of(server) + "." + remedy,
+                "The lab is not running " + Messages.quote(server) + "." + remedy,
                 (lab, found) -> operation.apply(found));
     }
 

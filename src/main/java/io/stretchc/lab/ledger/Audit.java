@@ -15,20 +15,20 @@ public final class Audit {
      *
      * @param replicas what was read of each stream, in the order of the ledger's header
      */
-    public static AuditReport of(LedgerIndex ledger, List<StreamCopies> replicas) {
+    public static AuditReport of(LedgerIndex ledger, List<StreamReplicas> replicas) {
         var streams = new ArrayList<StreamAudit>();
         for (int index = 0; index < replicas.size(); index++) {
             streams.add(auditStream(ledger, index, replicas.get(index)));
         }
-        return new AuditReport(ledger.header(), ledger.ended(), ledger.torn(), streams, ledger.moves());
+        return new AuditReport(ledger.header(), ledger.isComplete(), ledger.isTorn(), streams, ledger.connections());
     }
 
     /** Compares the leader's replica with the ledger, and each follower's replica with the leader's. */
-    private static StreamAudit auditStream(LedgerIndex ledger, int streamIndex, StreamCopies replicas) {
-        Header.Stream stream = ledger.header().streams().get(streamIndex);
-        Readback leader = replicas.leader();
-        var stored =
-                new StoredMessages(ledger, streamIndex, leader == null ? Readback.ofDeletedStream(ledger) : leader);
+    private static StreamAudit auditStream(LedgerIndex ledger, int streamIndex, StreamReplicas replicas) {
+        LedgerHeader.Stream stream = ledger.header().streams().get(streamIndex);
+        ReplicaContent leader = replicas.leader();
+        var stored = new StoredMessages(
+                ledger, streamIndex, leader == null ? ReplicaContent.ofDeletedStream(ledger) : leader);
         var classifier = new MessageClassifier(ledger, streamIndex, stored, replicas);
         var divergences = new ArrayList<Divergence>();
         var behind = new TreeMap<String, Long>();
@@ -37,7 +37,7 @@ public final class Audit {
         if (leader != null) {
             messagesByServer.put(leader.server(), leader.messages().size());
         }
-        for (Readback follower : replicas.others()) {
+        for (ReplicaContent follower : replicas.followers()) {
             messagesByServer.put(follower.server(), follower.messages().size());
             if (leader != null) {
                 ReplicaComparison comparison = ReplicaComparison.of(leader, follower);
@@ -60,19 +60,19 @@ public final class Audit {
                 stored.unexpected(),
                 divergences,
                 behind,
-                findAckFloorRegressions(ledger, stream.name(), replicas.floors()),
+                findAckFloorRegressions(ledger, stream.name(), replicas.ackFloors()),
                 messagesByServer,
                 replicas.unread());
     }
 
     /** Returns the regressions during the load, and the ack floors that are now below their highest recorded value. */
-    private static List<FloorBack> findAckFloorRegressions(
+    private static List<AckFloorRegression> findAckFloorRegressions(
             LedgerIndex ledger, String stream, SortedMap<String, Long> currentFloors) {
         var regressions = new ArrayList<>(ledger.ackFloorRegressionsOf(stream));
         currentFloors.forEach((consumer, floor) -> {
             long highest = ledger.highestAckFloor(stream, consumer);
             if (floor < highest) {
-                regressions.add(new FloorBack(stream, consumer, highest, floor, FloorBack.AT_AUDIT));
+                regressions.add(new AckFloorRegression(stream, consumer, highest, floor, AckFloorRegression.AT_AUDIT));
             }
         });
         return regressions;

@@ -11,29 +11,29 @@ import java.util.List;
  * @param connections the servers to which the writers of each site connected
  */
 public record AuditReport(
-        Header header,
+        LedgerHeader header,
         boolean ledgerComplete,
         boolean ledgerTorn,
         List<StreamAudit> streams,
-        List<LedgerEntry.Moved> connections) {
+        List<LedgerEntry.Connected> connections) {
     /** The overall result of an audit. */
     public enum Verdict {
         /** Every stream was read, and no violation was found. */
         @JsonProperty("kept")
-        KEPT,
+        PASSED,
         /** A guarantee is violated; see {@link StreamAudit#hasViolation}. */
         @JsonProperty("broken")
-        BROKEN,
+        VIOLATED,
         /** No violation was found, but a stream could not be read. */
         @JsonProperty("open")
-        OPEN
+        INCONCLUSIVE
     }
 
     public Verdict verdict() {
         if (streams.stream().anyMatch(StreamAudit::hasViolation)) {
-            return Verdict.BROKEN;
+            return Verdict.VIOLATED;
         }
-        return streams.stream().anyMatch(stream -> stream.leader() == null) ? Verdict.OPEN : Verdict.KEPT;
+        return streams.stream().anyMatch(stream -> stream.leader() == null) ? Verdict.INCONCLUSIVE : Verdict.PASSED;
     }
 
     /** Counts the acknowledged messages of all streams that may or may not be lost. */
@@ -55,7 +55,7 @@ public record AuditReport(
      *
      * @param cluster the name of the cluster that was read; empty if it is unknown
      */
-    public boolean elsewhere(String cluster) {
+    public boolean isOtherCluster(String cluster) {
         return !cluster.isEmpty()
                 && !header.cluster().isEmpty()
                 && !cluster.equals(header.cluster())

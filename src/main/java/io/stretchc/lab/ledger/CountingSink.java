@@ -35,7 +35,7 @@ public final class CountingSink implements LedgerSink {
                 acks++;
             } else if (entry instanceof LedgerEntry.Timeout) {
                 timeouts++;
-            } else if (entry instanceof LedgerEntry.Taken) {
+            } else if (entry instanceof LedgerEntry.Consumed) {
                 consumed++;
             } else if (entry instanceof LedgerEntry.Refused refused) {
                 refusals++;
@@ -45,16 +45,16 @@ public final class CountingSink implements LedgerSink {
             }
         }
 
-        Counted snapshot() {
-            return new Counted(attempts, acks, timeouts, refusals, consumed, refusalReasons);
+        LoadCounts snapshot() {
+            return new LoadCounts(attempts, acks, timeouts, refusals, consumed, refusalReasons);
         }
     }
 
     @Override
-    public void begin(Header header) {
+    public void begin(LedgerHeader header) {
         synchronized (this) {
             header.streams().forEach(stream -> countersByStream.put(stream.name(), new Counters()));
-            for (Header.Writer writer : header.writers()) {
+            for (LedgerHeader.Writer writer : header.writers()) {
                 countersByWriter.put(writer.id(), Objects.requireNonNull(countersByStream.get(writer.stream())));
             }
         }
@@ -83,12 +83,12 @@ public final class CountingSink implements LedgerSink {
         if (entry instanceof LedgerEntry.Sent sent) {
             return countersByWriter.get(sent.writer());
         }
-        return entry instanceof LedgerEntry.Taken delivery ? countersByStream.get(delivery.stream()) : null;
+        return entry instanceof LedgerEntry.Consumed delivery ? countersByStream.get(delivery.stream()) : null;
     }
 
     /** Returns the counts so far, by stream name. */
-    public synchronized SortedMap<String, Counted> counts() {
-        var counts = new TreeMap<String, Counted>();
+    public synchronized SortedMap<String, LoadCounts> counts() {
+        var counts = new TreeMap<String, LoadCounts>();
         countersByStream.forEach((stream, counters) -> counts.put(stream, counters.snapshot()));
         return counts;
     }

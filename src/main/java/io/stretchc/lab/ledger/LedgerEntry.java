@@ -2,7 +2,7 @@ package io.stretchc.lab.ledger;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 
 /** One line of a ledger after its header. */
 public sealed interface LedgerEntry {
@@ -35,7 +35,9 @@ public sealed interface LedgerEntry {
             @JsonProperty("n") long counter,
             @JsonProperty("stream") String stream,
             @JsonProperty("seq") long sequence,
-            @JsonProperty("duplicate") @Key(optional = true) boolean duplicate)
+
+            @JsonProperty("duplicate") @Stored(optional = true)
+            boolean duplicate)
             implements Sent {}
 
     /** No response came in time. The message may be stored, now or later. */
@@ -59,7 +61,7 @@ public sealed interface LedgerEntry {
 
     /** A message was delivered to the load's consumer, which acknowledges it next. */
     @JsonTypeName("taken")
-    record Taken(
+    record Consumed(
             @JsonProperty("at") long at,
             @JsonProperty("writer") String writer,
             @JsonProperty("n") long counter,
@@ -70,7 +72,7 @@ public sealed interface LedgerEntry {
 
     /** The ack floor of a consumer as the server reported it, as a stream sequence. */
     @JsonTypeName("floor")
-    record Floor(
+    record AckFloor(
             @JsonProperty("at") long at,
             @JsonProperty("stream") String stream,
             @JsonProperty("consumer") String consumer,
@@ -79,7 +81,7 @@ public sealed interface LedgerEntry {
 
     /** The writers of a site connected to a server. */
     @JsonTypeName("moved")
-    record Moved(
+    record Connected(
             @JsonProperty("at") long at,
             @JsonProperty("site") String site,
             @JsonProperty("server") String server,

@@ -14,28 +14,28 @@ import java.util.stream.Stream;
  * millions of lines fits into memory. An entry that contradicts the earlier ones is rejected.
  */
 public final class LedgerIndex {
-    private final Header header;
+    private final LedgerHeader header;
     private final CountingSink counter = new CountingSink(null);
     private final SortedMap<String, Integer> writerIndexes = new TreeMap<>();
     private final List<WriterHistory> histories = new ArrayList<>();
     private final Map<ConsumerId, Long> highestAckFloors = new HashMap<>();
-    private final List<FloorBack> ackFloorRegressions = new ArrayList<>();
-    private final List<LedgerEntry.Moved> moves = new ArrayList<>();
+    private final List<AckFloorRegression> ackFloorRegressions = new ArrayList<>();
+    private final List<LedgerEntry.Connected> connections = new ArrayList<>();
     private long lastEntryAt;
-    private boolean ended;
-    private boolean torn;
+    private boolean isComplete;
+    private boolean isTorn;
 
     private record ConsumerId(String stream, String consumer) {}
 
     /** Creates an index without entries. */
-    public LedgerIndex(Header header) throws LedgerException {
+    public LedgerIndex(LedgerHeader header) throws LedgerException {
         this.header = header;
         List<String> streams =
-                header.streams().stream().map(Header.Stream::name).toList();
+                header.streams().stream().map(LedgerHeader.Stream::name).toList();
         if (streams.stream().distinct().count() < streams.size()) {
             throw new LedgerException("a stream is named twice");
         }
-        for (Header.Writer writer : header.writers()) {
+        for (LedgerHeader.Writer writer : header.writers()) {
             if (!streams.contains(writer.stream())) {
                 throw new LedgerException("writer " + writer.id() + " has the unknown stream " + writer.stream());
             }
@@ -51,14 +51,14 @@ public final class LedgerIndex {
         lastEntryAt = Math.max(lastEntryAt, entry.at());
         if (entry instanceof LedgerEntry.Sent sent) {
             addSent(sent);
-        } else if (entry instanceof LedgerEntry.Taken delivery) {
+        } else if (entry instanceof LedgerEntry.Consumed delivery) {
             addDelivery(delivery);
-        } else if (entry instanceof LedgerEntry.Floor floor) {
+        } else if (entry instanceof LedgerEntry.AckFloor floor) {
             addAckFloor(floor);
-        } else if (entry instanceof LedgerEntry.Moved connection) {
-            moves.add(connection);
+        } else if (entry instanceof LedgerEntry.Connected connection) {
+            connections.add(connection);
         } else if (entry instanceof LedgerEntry.End) {
-            ended = true;
+            isComplete = true;
         }
         counter.add(entry);
     }
@@ -75,7 +75,7 @@ public final class LedgerIndex {
         history.add(sent);
     }
 
-    private void addDelivery(LedgerEntry.Taken delivery) throws LedgerException {
+    private void addDelivery(LedgerEntry.Consumed delivery) throws LedgerException {
         if (header.streams().stream().noneMatch(stream -> stream.name().equals(delivery.stream()))) {
             throw new LedgerException("there is no stream " + delivery.stream() + " in the header");
         }
@@ -85,11 +85,11 @@ public final class LedgerIndex {
         }
     }
 
-    private void addAckFloor(LedgerEntry.Floor floor) {
+    private void addAckFloor(LedgerEntry.AckFloor floor) {
         long highest = highestAckFloor(floor.stream(), floor.consumer());
         if (floor.sequence() < highest) {
             ackFloorRegressions.add(
-                    new FloorBack(floor.stream(), floor.consumer(), highest, floor.sequence(), floor.at()));
+                    new AckFloorRegression(floor.stream(), floor.consumer(), highest, floor.sequence(), floor.at()));
         }
         highestAckFloors.merge(new ConsumerId(floor.stream(), floor.consumer()), floor.sequence(), Math::max);
     }
@@ -99,11 +99,11 @@ public final class LedgerIndex {
     }
 
     /** Records that the file ends in the middle of a line. */
-    public void tear() {
-        torn = true;
+    public void markTorn() {
+        isTorn = true;
     }
 
-    public Header header() {
+    public LedgerHeader header() {
         return header;
     }
 
@@ -112,22 +112,22 @@ public final class LedgerIndex {
     }
 
     /** Returns whether the ledger has its {@link LedgerEntry.End}, and so covers the entire run. */
-    public boolean ended() {
-        return ended;
+    public boolean isComplete() {
+        return isComplete;
     }
 
     /** Returns whether the file ends in the middle of a line. */
-    public boolean torn() {
-        return torn;
+    public boolean isTorn() {
+        return isTorn;
     }
 
     /** Returns the servers to which the writers of each site connected, in chronological order. */
-    public List<LedgerEntry.Moved> moves() {
-        return Collections.unmodifiableList(moves);
+    public List<LedgerEntry.Connected> connections() {
+        return Collections.unmodifiableList(connections);
     }
 
     /** Returns the counts by stream name. */
-    public SortedMap<String, Counted> counted() {
+    public SortedMap<String, LoadCounts> counts() {
         return counter.counts();
     }
 
@@ -141,7 +141,7 @@ public final class LedgerIndex {
     }
 
     /** Returns the ack floors that went back while the load ran, including those that recovered later. */
-    List<FloorBack> ackFloorRegressionsOf(String stream) {
+    List<AckFloorRegression> ackFloorRegressionsOf(String stream) {
         return ackFloorRegressions.stream()
                 .filter(regression -> regression.stream().equals(stream))
                 .toList();

@@ -2,7 +2,7 @@ package io.stretchc.lab.ledger;
 
 /** Receives the entries of a ledger in chronological order. Implementations must be thread-safe. */
 public interface LedgerSink {
-    void begin(Header header);
+    void begin(LedgerHeader header);
 
     void add(LedgerEntry entry);
 }

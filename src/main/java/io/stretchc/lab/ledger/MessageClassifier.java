@@ -14,7 +14,7 @@ import java.util.function.LongPredicate;
  */
 final class MessageClassifier {
     private final LedgerIndex ledger;
-    private final Header.Stream stream;
+    private final LedgerHeader.Stream stream;
     private final StoredMessages stored;
     private final LongPredicate mayBeRemoved;
     private final Map<LossPosition, Intervals> lost = new EnumMap<>(LossPosition.class);
@@ -38,7 +38,7 @@ final class MessageClassifier {
     private long firstLostSentAt = Long.MAX_VALUE;
     private long lastLostAckedAt = Long.MIN_VALUE;
 
-    MessageClassifier(LedgerIndex ledger, int streamIndex, StoredMessages stored, StreamCopies replicas) {
+    MessageClassifier(LedgerIndex ledger, int streamIndex, StoredMessages stored, StreamReplicas replicas) {
         this.ledger = ledger;
         this.stream = ledger.header().streams().get(streamIndex);
         this.stored = stored;
@@ -60,26 +60,27 @@ final class MessageClassifier {
     }
 
     /** Returns the sequences at which a message may have been removed legitimately, without an entry in the ledger. */
-    private static LongPredicate removableSequences(LedgerIndex ledger, Header.Stream stream, StreamCopies replicas) {
-        Readback leader = replicas.leader();
+    private static LongPredicate removableSequences(
+            LedgerIndex ledger, LedgerHeader.Stream stream, StreamReplicas replicas) {
+        ReplicaContent leader = replicas.leader();
         if (leader == null || leader.isStreamDeleted()) {
             return sequence -> false;
         }
         boolean isQueue = stream.kind() == StreamKind.QUEUE;
-        if (isQueue && !ledger.ended()) {
+        if (isQueue && !ledger.isComplete()) {
             return sequence ->
                     true; // The consumer may have acknowledged any message after the last line of the ledger.
         }
         String consumer = stream.consumer();
         long recordedFloor = consumer == null ? 0 : ledger.highestAckFloor(stream.name(), consumer);
-        long currentFloor = isQueue && consumer != null ? replicas.floors().getOrDefault(consumer, 0L) : 0;
+        long currentFloor = isQueue && consumer != null ? replicas.ackFloors().getOrDefault(consumer, 0L) : 0;
         LongPredicate consumedAfterLoad = sequence -> sequence > recordedFloor && sequence <= currentFloor;
         // Limits on age, count or bytes drop the oldest messages. A stream that was reset begins at sequence 1 instead.
         long firstSequence = stream.hasLimits() ? leader.sequenceAt(0) : 0;
         return consumedAfterLoad.or(sequence -> sequence < firstSequence);
     }
 
-    private void classifyMessagesOf(int writer, StreamCopies replicas) {
+    private void classifyMessagesOf(int writer, StreamReplicas replicas) {
         WriterHistory history = ledger.histories().get(writer);
         for (int counter = 1; counter <= history.size(); counter++) {
             WriterHistory.Message message = history.message(counter);
@@ -171,7 +172,7 @@ final class MessageClassifier {
     }
 
     /** Counts the messages that the leader has lost and this replica still has. */
-    long countLostMessagesOn(Readback replica) {
+    long countLostMessagesOn(ReplicaContent replica) {
         return replica.messages().stream()
                 .filter(message -> message.hasKnownWriter() && message.counter() <= Integer.MAX_VALUE)
                 .filter(message -> lostByWriter.get(message.writer()).get((int) message.counter()))
@@ -181,7 +182,7 @@ final class MessageClassifier {
     }
 
     StreamAudit.Counts counts() {
-        Counted totals = ledger.counted().getOrDefault(stream.name(), new Counted());
+        LoadCounts totals = ledger.counts().getOrDefault(stream.name(), new LoadCounts());
         return new StreamAudit.Counts(
                 totals.attempts(),
                 messages,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReplicaComparison(long behind, @Nullable Divergence divergence) {
     /** Walks through both replicas in the order of their sequences, as a merge does. */
-    static ReplicaComparison of(Readback leader, Readback follower) {
+    static ReplicaComparison of(ReplicaContent leader, ReplicaContent follower) {
         long behind = 0;
         long differences = 0;
         Divergence first = null;
@@ -21,10 +21,10 @@ record ReplicaComparison(long behind, @Nullable Divergence divergence) {
         while (leaderIndex < leader.messages().size()
                 || followerIndex < follower.messages().size()) {
             long sequence = Math.min(leader.sequenceAt(leaderIndex), follower.sequenceAt(followerIndex));
-            Readback.Message atLeader = leader.sequenceAt(leaderIndex) == sequence
+            ReplicaContent.Message atLeader = leader.sequenceAt(leaderIndex) == sequence
                     ? leader.messages().get(leaderIndex++)
                     : null;
-            Readback.Message atFollower = follower.sequenceAt(followerIndex) == sequence
+            ReplicaContent.Message atFollower = follower.sequenceAt(followerIndex) == sequence
                     ? follower.messages().get(followerIndex++)
                     : null;
             if (atFollower == null && sequence > follower.lastSequence()) {
@@ -40,7 +40,8 @@ record ReplicaComparison(long behind, @Nullable Divergence divergence) {
         return new ReplicaComparison(behind, first == null ? null : first.withSequences(differences));
     }
 
-    private static boolean isDifferent(Readback.@Nullable Message atLeader, Readback.@Nullable Message atFollower) {
+    private static boolean isDifferent(
+            ReplicaContent.@Nullable Message atLeader, ReplicaContent.@Nullable Message atFollower) {
         if (atLeader == null) {
             return atFollower != null && !atFollower.isForeign();
         }

@@ -15,7 +15,7 @@ final class StoredMessages {
 
     private final LedgerIndex ledger;
     private final int streamIndex;
-    private final Readback replica;
+    private final ReplicaContent replica;
 
     /** The number of keys of each writer; 0 unless the stream is of kind {@link StreamKind#LATEST}. */
     private final int keysPerWriter;
@@ -40,11 +40,11 @@ final class StoredMessages {
         }
     }
 
-    StoredMessages(LedgerIndex ledger, int streamIndex, Readback replica) {
+    StoredMessages(LedgerIndex ledger, int streamIndex, ReplicaContent replica) {
         this.ledger = ledger;
         this.streamIndex = streamIndex;
         this.replica = replica;
-        Header.Stream stream = ledger.header().streams().get(streamIndex);
+        LedgerHeader.Stream stream = ledger.header().streams().get(streamIndex);
         this.keysPerWriter = stream.kind() == StreamKind.LATEST ? Math.max(1, stream.keys()) : 0;
         for (WriterHistory history : ledger.histories()) {
             firstSequences.add(new long[history.streamIndex() == streamIndex ? history.size() + 1 : 0]);
@@ -53,7 +53,7 @@ final class StoredMessages {
         replica.messages().forEach(this::add);
     }
 
-    private void add(Readback.Message message) {
+    private void add(ReplicaContent.Message message) {
         if (message.isForeign()) {
             foreign++;
             return;
@@ -65,7 +65,7 @@ final class StoredMessages {
         }
         if (message.counter() <= ledger.histories().get(writer).size()) {
             recordSequence(writer, (int) message.counter(), message.sequence());
-        } else if (ledger.ended()) {
+        } else if (ledger.isComplete()) {
             addUnexpected(message);
             return;
         } else {
@@ -77,7 +77,7 @@ final class StoredMessages {
         }
     }
 
-    private void addUnexpected(Readback.Message message) {
+    private void addUnexpected(ReplicaContent.Message message) {
         String writer = replica.writerId(message).orElse("stranger");
         TreeSet<Long> counters = unexpectedByWriter.computeIfAbsent(writer, unused -> new TreeSet<>());
         if (counters.size() < MAX_UNEXPECTED_PER_WRITER) {

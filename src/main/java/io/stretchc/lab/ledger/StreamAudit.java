@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param unread the reason for each replica that could not be read, by server
  */
 public record StreamAudit(
-        Header.Stream stream,
+        LedgerHeader.Stream stream,
         @Nullable String leader,
         Counts counts,
         Map<LossPosition, Intervals> lost,
@@ -34,7 +34,7 @@ public record StreamAudit(
         Intervals unexpected,
         List<Divergence> divergences,
         SortedMap<String, Long> behind,
-        List<FloorBack> floorsBack,
+        List<AckFloorRegression> ackFloorRegressions,
         SortedMap<String, Integer> messagesByServer,
         SortedMap<String, String> unread) {
     /**
@@ -89,7 +89,7 @@ public record StreamAudit(
                 || duplicated.messages() > 0
                 || unexpected.messages() > 0
                 || !divergences.isEmpty()
-                || floorsBack.stream().anyMatch(FloorBack::lasting);
+                || ackFloorRegressions.stream().anyMatch(AckFloorRegression::isLasting);
     }
 
     public Intervals lostAt(LossPosition position) {

@@ -127,7 +127,7 @@ final class WriterHistory {
     }
 
     /** Records a delivery to a consumer. A message that the ledger does not know is ignored. */
-    void recordDelivery(LedgerEntry.Taken delivery) {
+    void recordDelivery(LedgerEntry.Consumed delivery) {
         if (!hasMessage(delivery.counter())) {
             return;
         }

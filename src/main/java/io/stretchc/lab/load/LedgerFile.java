@@ -1,8 +1,8 @@
 package io.stretchc.lab.load;
 
 import io.stretchc.lab.codec.LedgerCodec;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerSink;
 import io.stretchc.platform.system.OwnerOnly;
 import java.io.BufferedWriter;
@@ -41,7 +41,7 @@ public final class LedgerFile implements LedgerSink, AutoCloseable {
     }
 
     @Override
-    public synchronized void begin(Header header) {
+    public synchronized void begin(LedgerHeader header) {
         out.print(codec.line(header) + "\n");
     }
 
@@ -59,7 +59,7 @@ public final class LedgerFile implements LedgerSink, AutoCloseable {
     }
 
     /** Deletes the file if nothing was written to it, as after a load that could not start. */
-    public synchronized void discard() throws IOException {
+    public synchronized void deleteIfEmpty() throws IOException {
         flush();
         if (channel.size() == 0) {
             Files.delete(file);

@@ -1,10 +1,10 @@
 package io.stretchc.lab.load;
 
-import io.stretchc.lab.ledger.Counted;
 import io.stretchc.lab.ledger.CountingSink;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerSink;
+import io.stretchc.lab.ledger.LoadCounts;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.system.Threads;
@@ -36,7 +36,7 @@ public final class Load {
     private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration DRAIN_TIMEOUT_AFTER_STOP = Duration.ofSeconds(8);
 
-    private final LoadPlan settings;
+    private final LoadSettings settings;
     private final LoadTransport transport;
     private final CountingSink ledger;
     private final LongSupplier nanoTime;
@@ -64,7 +64,7 @@ public final class Load {
      * @param nanoTime a monotonic clock in nanoseconds, with any origin
      */
     public Load(
-            LoadPlan settings,
+            LoadSettings settings,
             LoadTransport transport,
             LedgerSink ledger,
             LongSupplier nanoTime,
@@ -88,10 +88,10 @@ public final class Load {
      * @param progressListener is called every second
      * @return the counts, by stream
      */
-    public SortedMap<String, Counted> run(Consumer<LoadProgress> progressListener) throws StretchcException {
-        Header header = prepare();
+    public SortedMap<String, LoadCounts> run(Consumer<LoadProgress> progressListener) throws StretchcException {
+        LedgerHeader header = prepare();
         ledger.begin(header);
-        ScheduledExecutorService executor = Threads.timers("load", 2);
+        ScheduledExecutorService executor = Threads.scheduledPool("load", 2);
         try {
             createWriters(header, executor);
             createConsumers();
@@ -127,12 +127,12 @@ public final class Load {
     }
 
     /** Creates the missing streams, starts the clock, and describes the run. */
-    private Header prepare() throws StretchcException {
-        var streams = new ArrayList<Header.Stream>();
+    private LedgerHeader prepare() throws StretchcException {
+        var streams = new ArrayList<LedgerHeader.Stream>();
         for (StreamSetup setup : settings.streams()) {
             LoadTransport.TargetStream stream = transport.ensureStream(setup);
             targetStreams.add(stream);
-            streams.add(new Header.Stream(
+            streams.add(new LedgerHeader.Stream(
                     setup.name(),
                     stream.kind(),
                     stream.replicas(),
@@ -140,28 +140,29 @@ public final class Load {
                     setup.hasConsumer() && stream.kind() != StreamKind.LATEST ? CONSUMER : null,
                     stream.hasLimits()));
         }
-        var writerEntries = new ArrayList<Header.Writer>();
+        var writerEntries = new ArrayList<LedgerHeader.Writer>();
         for (LoadSite site : settings.sites()) {
             for (StreamSetup setup : settings.streams()) {
                 for (int i = 0; i < settings.writers(); i++) {
-                    writerEntries.add(new Header.Writer("w" + (writerEntries.size() + 1), site.name(), setup.name()));
+                    writerEntries.add(
+                            new LedgerHeader.Writer("w" + (writerEntries.size() + 1), site.name(), setup.name()));
                 }
             }
         }
         originNanos.set(nanoTime.getAsLong());
-        return new Header(
+        return new LedgerHeader(
                 settings.run(), wallClock.instant(), settings.account(), transport.cluster(), streams, writerEntries);
     }
 
-    private void createWriters(Header header, ScheduledExecutorService executor) throws StretchcException {
+    private void createWriters(LedgerHeader header, ScheduledExecutorService executor) throws StretchcException {
         List<String> streamNames =
-                header.streams().stream().map(Header.Stream::name).toList();
+                header.streams().stream().map(LedgerHeader.Stream::name).toList();
         for (LoadSite site : settings.sites()) {
             LoadTransport.Publisher publisher = transport.openPublisher(
                     site,
                     (server, inOwnSite) ->
-                            ledger.add(new LedgerEntry.Moved(clock.getAsLong(), site.name(), server, inOwnSite)));
-            for (Header.Writer writerEntry : header.writers()) {
+                            ledger.add(new LedgerEntry.Connected(clock.getAsLong(), site.name(), server, inOwnSite)));
+            for (LedgerHeader.Writer writerEntry : header.writers()) {
                 if (writerEntry.site().equals(site.name())) {
                     int streamIndex = streamNames.indexOf(writerEntry.stream());
                     writers.add(new LoadWriter(

@@ -62,7 +62,7 @@ record LoadConsumer(
      */
     private void consume(LoadTransport.Delivery message) {
         var payload = Payload.parse(message.text()).filter(p -> p.run().equals(runId));
-        ledger.add(new LedgerEntry.Taken(
+        ledger.add(new LedgerEntry.Consumed(
                 clock.getAsLong(),
                 payload.map(Payload::writer).orElse(""),
                 payload.map(Payload::counter).orElse(0L),
@@ -75,7 +75,7 @@ record LoadConsumer(
     private void recordAckFloor() {
         OptionalLong floor = subscription.ackFloor();
         if (floor.isPresent()) {
-            ledger.add(new LedgerEntry.Floor(clock.getAsLong(), stream, consumer, floor.getAsLong()));
+            ledger.add(new LedgerEntry.AckFloor(clock.getAsLong(), stream, consumer, floor.getAsLong()));
         }
     }
 }

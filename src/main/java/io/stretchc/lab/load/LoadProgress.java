@@ -1,18 +1,19 @@
 package io.stretchc.lab.load;
 
-import io.stretchc.lab.ledger.Counted;
+import io.stretchc.lab.ledger.LoadCounts;
 import java.util.SortedMap;
 
 /**
  * The progress of a load.
  *
- * @param elapsed seconds since the writers started
+ * @param elapsedSeconds seconds since the writers started
  * @param draining whether new messages are no longer sent
- * @param open the number of messages in flight
+ * @param inFlight the number of messages in flight
  */
-public record LoadProgress(long elapsed, boolean draining, long open, SortedMap<String, Counted> streams) {
+public record LoadProgress(
+        long elapsedSeconds, boolean draining, long inFlight, SortedMap<String, LoadCounts> streams) {
     /** Returns the sum over all streams. */
-    public Counted total() {
-        return streams.values().stream().reduce(new Counted(), Counted::plus);
+    public LoadCounts total() {
+        return streams.values().stream().reduce(new LoadCounts(), LoadCounts::plus);
     }
 }

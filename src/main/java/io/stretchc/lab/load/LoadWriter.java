@@ -1,7 +1,7 @@
 package io.stretchc.lab.load;
 
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerSink;
 import io.stretchc.lab.ledger.Payload;
 import io.stretchc.lab.ledger.StreamKind;
@@ -21,8 +21,8 @@ final class LoadWriter {
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
     private static final Duration MAX_BACKOFF = Duration.ofMillis(800);
 
-    private final Header.Writer identity;
-    private final LoadPlan settings;
+    private final LedgerHeader.Writer identity;
+    private final LoadSettings settings;
     private final LoadTransport.TargetStream target;
     private final StreamKind kind;
     private final int keys;
@@ -38,10 +38,10 @@ final class LoadWriter {
     private boolean closing;
 
     LoadWriter(
-            Header.Writer identity,
-            LoadPlan settings,
+            LedgerHeader.Writer identity,
+            LoadSettings settings,
             LoadTransport.TargetStream target,
-            Header.Stream stream,
+            LedgerHeader.Stream stream,
             LoadTransport.Publisher publisher,
             LedgerSink ledger,
             LongSupplier clock,

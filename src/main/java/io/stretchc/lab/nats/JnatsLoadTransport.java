@@ -14,57 +14,58 @@ import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.load.LoadSite;
 import io.stretchc.lab.load.LoadTransport;
 import io.stretchc.lab.load.StreamSetup;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Connector;
-import io.stretchc.nats.JetStreams;
-import io.stretchc.nats.Login;
+import io.stretchc.nats.JetStreamClient;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The connections of a load: one for each site, and one for the consumers and for creating streams. */
-public record JnatsLoadTransport(Login credentials, String run, JetStreams account, List<Connection> connections)
+public record JnatsLoadTransport(
+        ConnectionSettings credentials, String run, JetStreamClient account, List<Connection> connections)
         implements LoadTransport {
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(40);
     private static final Duration ACK_WAIT = Duration.ofSeconds(5);
 
     /** Connects to the account of the streams. */
-    public static JnatsLoadTransport connect(Login credentials, String run) throws QueryFault {
+    public static JnatsLoadTransport connect(ConnectionSettings credentials, String run) throws QueryFault {
         Connection connection =
                 Connector.connect(credentials, o -> o.connectionName("stretchc load " + run + " consumers"));
         return new JnatsLoadTransport(
                 credentials,
                 run,
-                new JetStreams(connection, credentials.apiPrefix()),
+                new JetStreamClient(connection, credentials.apiPrefix()),
                 new ArrayList<>(List.of(connection)));
     }
 
     @Override
     public String cluster() {
-        return account.cluster();
+        return account.clusterName();
     }
 
     @Override
     public TargetStream ensureStream(StreamSetup setup) throws StretchcException {
-        StreamInfo info = account.stream(setup.name(), SETUP_TIMEOUT).orElse(null);
+        StreamInfo info = account.findStream(setup.name(), SETUP_TIMEOUT).orElse(null);
         if (info == null) {
             if (!setup.createIfMissing()) {
                 throw new StretchcException(
                         StretchcException.Kind.UNREACHABLE,
-                        "There is no stream " + Messages.of(setup.name()) + " in the account.");
+                        "There is no stream " + Messages.quote(setup.name()) + " in the account.");
             }
             StreamConfiguration wanted = configuration(setup);
             info = account.retry(
-                    "The stream " + Messages.of(setup.name()),
+                    "The stream " + Messages.quote(setup.name()),
                     SETUP_TIMEOUT,
-                    () -> account.manage().addStream(wanted));
+                    () -> account.management().addStream(wanted));
         }
         StreamConfiguration actual = info.getConfiguration();
         if (actual.getSubjects() == null || actual.getSubjects().isEmpty()) {
             throw new StretchcException(
                     StretchcException.Kind.UNREACHABLE,
-                    "The stream " + Messages.of(setup.name())
+                    "The stream " + Messages.quote(setup.name())
                             + " has no subjects, as a mirror, so a load cannot send to it.");
         }
 
@@ -108,7 +109,7 @@ public record JnatsLoadTransport(Login credentials, String run, JetStreams accou
         credentials.urls().stream().filter(u -> !urls.contains(u)).forEach(urls::add);
         var publisher = new JnatsPublisher(site, listener);
         Connection connection = Connector.connect(
-                credentials.at(urls),
+                credentials.withUrls(urls),
                 o -> publisher.configure(o).connectionName("stretchc load " + run + " " + site.name()));
         connections.add(connection);
         publisher.attach(connection);
@@ -122,9 +123,9 @@ public record JnatsLoadTransport(Login credentials, String run, JetStreams accou
                 .ackPolicy(AckPolicy.Explicit)
                 .ackWait(ACK_WAIT)
                 .build();
-        return account.retry("The consumer of " + Messages.of(stream), SETUP_TIMEOUT, () -> {
-            account.manage().addOrUpdateConsumer(stream, durable);
-            return new JnatsSubscription(account, stream, consumer, account.messages(stream, consumer));
+        return account.retry("The consumer of " + Messages.quote(stream), SETUP_TIMEOUT, () -> {
+            account.management().addOrUpdateConsumer(stream, durable);
+            return new JnatsSubscription(account, stream, consumer, account.subscribe(stream, consumer));
         });
     }
 

@@ -12,11 +12,11 @@ import io.nats.client.support.Status;
 import io.stretchc.lab.load.LoadSite;
 import io.stretchc.lab.load.LoadTransport;
 import io.stretchc.lab.load.PublishResult;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.nats.JetStreams;
+import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.ServerAddress;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -63,14 +63,14 @@ final class JnatsPublisher implements LoadTransport.Publisher {
             return;
         }
         String name = nats.getServerInfo() == null ? null : nats.getServerInfo().getServerName();
-        listener.connected(name == null ? ServerAddress.shown(url) : name, isInOwnSite(url));
+        listener.connected(name == null ? ServerAddress.forDisplay(url) : name, isInOwnSite(url));
     }
 
     private boolean isInOwnSite(String url) {
         for (String siteUrl : site.servers()) {
             try {
-                ServerAddress siteAddress = ServerAddress.of(siteUrl);
-                ServerAddress connectedAddress = ServerAddress.of(url);
+                ServerAddress siteAddress = ServerAddress.parse(siteUrl);
+                ServerAddress connectedAddress = ServerAddress.parse(url);
                 if (siteAddress.host().equals(connectedAddress.host())
                         && siteAddress.port() == connectedAddress.port()) {
                     return true;
@@ -115,11 +115,11 @@ final class JnatsPublisher implements LoadTransport.Publisher {
         if (reply.isStatusMessage()) {
             return NO_RESPONDERS;
         }
-        JsonNode ack = JsonText.tree(JetStreams.text(reply));
+        JsonNode ack = JsonText.parseOrMissing(JetStreamClient.payloadText(reply));
         long sequence = ack.path("seq").asLong();
         if (ack.has("error")) {
             return new PublishResult.Refused(
-                    Messages.plain(ack.path("error").path("description").asText("an error")));
+                    Messages.sanitize(ack.path("error").path("description").asText("an error")));
         }
         return sequence > 0
                 ? new PublishResult.Stored(

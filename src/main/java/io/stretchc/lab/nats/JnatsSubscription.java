@@ -2,21 +2,23 @@ package io.stretchc.lab.nats;
 
 import io.nats.client.JetStreamSubscription;
 import io.stretchc.lab.load.LoadTransport;
-import io.stretchc.nats.JetStreams;
+import io.stretchc.nats.JetStreamClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
 /** Fetches from a pull consumer in batches. */
-record JnatsSubscription(JetStreams account, String stream, String consumer, JetStreamSubscription messages)
+record JnatsSubscription(JetStreamClient account, String stream, String consumer, JetStreamSubscription messages)
         implements LoadTransport.Subscription {
     @Override
     public List<LoadTransport.Delivery> fetch(int maxMessages, Duration timeout) {
         try {
             return messages.fetch(maxMessages, timeout).stream()
                     .map(m -> new LoadTransport.Delivery(
-                            m.metaData().streamSequence(), JetStreams.text(m), String.valueOf(m.getReplyTo())))
+                            m.metaData().streamSequence(),
+                            JetStreamClient.payloadText(m),
+                            String.valueOf(m.getReplyTo())))
                     .toList();
         } catch (IllegalStateException e) {
             return List.of(); // The client is reconnecting, or the consumer is electing a leader.
@@ -34,6 +36,6 @@ record JnatsSubscription(JetStreams account, String stream, String consumer, Jet
 
     @Override
     public OptionalLong ackFloor() {
-        return account.floor(stream, consumer);
+        return account.ackFloor(stream, consumer);
     }
 }

@@ -55,12 +55,12 @@ public final class Lab implements Closeable {
     }
 
     /**
-     * The result of {@link #make}.
+     * The result of {@link #createOrOpen}.
      *
      * @param notes how the lab differs from the topology, one sentence each
-     * @param fresh whether the lab was created by this call
+     * @param created whether the lab was created by this call
      */
-    public record Opened(Lab lab, List<String> notes, boolean fresh) {}
+    public record Opened(Lab lab, List<String> notes, boolean created) {}
 
     /**
      * Creates a lab with its files, or opens the existing lab of the same name and content. Starts no server.
@@ -68,7 +68,8 @@ public final class Lab implements Closeable {
      * @param environment the variables for the servers
      * @throws LocalServerException if a different lab has the name, or the files or the network cannot be created
      */
-    public static Opened make(LabHome home, LabPlan spec, Map<String, String> environment) throws LocalServerException {
+    public static Opened createOrOpen(LabHome home, LabSpec spec, Map<String, String> environment)
+            throws LocalServerException {
         Closeable lock = home.lock(spec.name());
         try {
             Optional<LabState> existing = home.find(spec.name());
@@ -83,12 +84,12 @@ public final class Lab implements Closeable {
 
     /** Rewrites the files of an existing lab and repairs its network, which a reboot removes. */
     private static Opened reopen(
-            LabHome home, LabPlan spec, Map<String, String> environment, Closeable lock, LabState existing)
+            LabHome home, LabSpec spec, Map<String, String> environment, Closeable lock, LabState existing)
             throws LocalServerException {
-        LabPlan.Compiled compiled =
+        LabSpec.Compiled compiled =
                 spec.compile(home.directory(spec.name()), existing.password(), existing.leafKey(), existing.network());
         checkSameContent(existing, compiled.state(), spec);
-        var lab = new Lab(home, environment, lock, compiled.state().withPartitions(existing.cuts()));
+        var lab = new Lab(home, environment, lock, compiled.state().withPartitions(existing.partitions()));
         lab.saveState(lab.state);
         lab.writeConfigurations(compiled.files());
         lab.createNetwork(lab.state.servers());
@@ -96,10 +97,10 @@ public final class Lab implements Closeable {
     }
 
     /** Creates a lab. If that fails, nothing of it remains. */
-    private static Opened create(LabHome home, LabPlan spec, Map<String, String> environment, Closeable lock)
+    private static Opened create(LabHome home, LabSpec spec, Map<String, String> environment, Closeable lock)
             throws LocalServerException {
         Path directory = home.directory(spec.name());
-        if (Processes.runsBelow(directory)) {
+        if (Processes.isAnyRunningBelow(directory)) {
             throw LocalServerException.refused(
                     "Servers of a former lab `" + spec.name() + "` still run, but its state is gone. End them with"
                             + " `stretchc lab down --lab " + spec.name() + "`.");
@@ -109,8 +110,8 @@ public final class Lab implements Closeable {
             if (spec.useNamespaces()) {
                 network = claimFreeNetwork(home, directory);
             }
-            LabPlan.Key leafKey = spec.secrets().leafKey();
-            LabPlan.Compiled compiled =
+            LabSpec.UserKey leafKey = spec.secrets().leafKey();
+            LabSpec.Compiled compiled =
                     spec.compile(directory, spec.secrets().password(), leafKey.publicKey(), network);
             var lab = new Lab(home, environment, lock, compiled.state());
             lab.saveState(lab.state);
@@ -138,8 +139,8 @@ public final class Lab implements Closeable {
      * Deploys another topology of the same cluster: writes the new configurations and adds new servers. It starts,
      * reloads and stops nothing. Servers that the topology no longer has stay in the lab while they run.
      */
-    public void changeTopology(LabPlan spec) throws LocalServerException {
-        LabPlan.Compiled compiled = spec.compileChange(home.directory(state.name()), state);
+    public void changeTopology(LabSpec spec) throws LocalServerException {
+        LabSpec.Compiled compiled = spec.compileChange(home.directory(state.name()), state);
         var servers = new ArrayList<>(compiled.state().servers());
         writeConfigurations(compiled.files());
         for (LocalServer old : running().keySet()) {
@@ -157,7 +158,7 @@ public final class Lab implements Closeable {
             }
         }
         createNetwork(servers);
-        saveState(compiled.state().withServers(servers).withPartitions(state.cuts()));
+        saveState(compiled.state().withServers(servers).withPartitions(state.partitions()));
     }
 
     /**
@@ -166,7 +167,7 @@ public final class Lab implements Closeable {
      * @param text the content of the topology file
      */
     public void recordRunningTopology(String text, ResolvedTopology topology) throws LocalServerException {
-        Path copy = home.topology(state.name());
+        Path copy = home.topologyCopy(state.name());
         try {
             Files.writeString(copy, text);
         } catch (IOException e) {
@@ -203,7 +204,7 @@ public final class Lab implements Closeable {
                 .anyMatch(model -> model.name().equals(server.name()) && model.role() == server.role());
     }
 
-    private static void checkSameContent(LabState existing, LabState wanted, LabPlan spec) throws LocalServerException {
+    private static void checkSameContent(LabState existing, LabState wanted, LabSpec spec) throws LocalServerException {
         String difference;
         if (!existing.digest().equals(wanted.digest())) {
             difference = "its configurations differ";
@@ -255,7 +256,7 @@ public final class Lab implements Closeable {
     }
 
     /** Writes the leaf node key beside the accounts of every cluster. Only leaf clusters include it. */
-    private void writeLeafKeys(LabPlan.Key key) throws LocalServerException {
+    private void writeLeafKeys(LabSpec.UserKey key) throws LocalServerException {
         List<Path> clusters = state.servers().stream()
                 .map(s -> s.configuration().resolveSibling("..").normalize())
                 .distinct()
@@ -274,7 +275,7 @@ public final class Lab implements Closeable {
     }
 
     public Map<LocalServer, ProcessHandle> running() {
-        return Processes.of(state.servers());
+        return Processes.findRunning(state.servers());
     }
 
     /**
@@ -300,7 +301,7 @@ public final class Lab implements Closeable {
             hadStoreAtFirstStart.putIfAbsent(server, Files.isDirectory(server.store()));
             processes.put(server, Processes.start(server, directory, serverEnvironment()));
         }
-        Processes.awaitTakenOver(processes);
+        Processes.awaitIdentifiable(processes);
         return stopped;
     }
 
@@ -373,13 +374,13 @@ public final class Lab implements Closeable {
     }
 
     /** Returns the names of the clusters that the topology's gateways lead to and that are running on this machine. */
-    public static List<String> connected(ResolvedTopology topology) {
+    public static List<String> runningGatewayClusters(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
         GatewaySpec gateway = LabTopology.localGateway(cluster);
         if (gateway == null) {
             return List.of();
         }
-        return gateway.others(cluster.name()).stream()
+        return gateway.remotesExcept(cluster.name()).stream()
                 .filter(remote -> remote.hosts().stream().anyMatch(Lab::isListening))
                 .map(GatewaySpec.Remote::name)
                 .toList();
@@ -429,7 +430,7 @@ public final class Lab implements Closeable {
     }
 
     private static void checkStopped(List<LocalServer> servers) throws LocalServerException {
-        Set<LocalServer> running = Processes.of(servers).keySet();
+        Set<LocalServer> running = Processes.findRunning(servers).keySet();
         if (!running.isEmpty()) {
             LocalServer server = running.iterator().next();
             throw LocalServerException.refused("Server `" + server.name()
@@ -445,7 +446,7 @@ public final class Lab implements Closeable {
      */
     public void partition(List<LocalServer> side, List<LocalServer> otherSide) throws LocalServerException {
         Namespaces network = network();
-        var cuts = new LinkedHashSet<>(state.cuts());
+        var cuts = new LinkedHashSet<>(state.partitions());
         for (LocalServer server : side) {
             for (LocalServer peer : otherSide) {
                 if (server.equals(peer)) {
@@ -469,7 +470,7 @@ public final class Lab implements Closeable {
         for (LocalServer server : state.servers()) {
             network.heal(server.host());
         }
-        int cuts = state.cuts().size();
+        int cuts = state.partitions().size();
         saveState(state.withPartitions(List.of()));
         return cuts;
     }
@@ -485,12 +486,13 @@ public final class Lab implements Closeable {
     }
 
     /** Changes the version of a stopped server, and of the standbys in its site. Returns the changed server. */
-    public LocalServer change(LocalServer server, ServerVersion version, Path binary) throws LocalServerException {
+    public LocalServer changeVersion(LocalServer server, ServerVersion version, Path binary)
+            throws LocalServerException {
         checkStopped(List.of(server));
         saveState(state.withServers(state.servers().stream()
-                .map(s -> s.equals(server) || isStandbyInSameSite(s, server) ? s.on(version, binary) : s)
+                .map(s -> s.equals(server) || isStandbyInSameSite(s, server) ? s.withVersion(version, binary) : s)
                 .toList()));
-        return server.on(version, binary);
+        return server.withVersion(version, binary);
     }
 
     private static boolean isStandbyInSameSite(LocalServer reserve, LocalServer server) {
@@ -522,7 +524,7 @@ public final class Lab implements Closeable {
     }
 
     /** Returns the last lines of a server's log. */
-    public static List<String> log(LocalServer server, int lines) {
+    public static List<String> tailLog(LocalServer server, int lines) {
         try (var file = new RandomAccessFile(server.log().toFile(), "r")) {
             long from = Math.max(0, file.length() - MAX_LOG_BYTES);
             file.seek(from);

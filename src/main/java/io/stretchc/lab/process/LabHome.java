@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record LabHome(Path labs) {
     /** Finds the directory from the environment, and fails if none of the variables is set. */
     public static LabHome of(Map<String, String> environment) throws LocalServerException {
-        return Directories.named(environment, "STRETCHC_STATE", "XDG_STATE_HOME", ".local/state")
+        return Directories.findOwn(environment, "STRETCHC_STATE", "XDG_STATE_HOME", ".local/state")
                 .map(d -> new LabHome(d.resolve("lab")))
                 .orElseThrow(() -> LocalServerException.invalid(
                         "The state of labs has no directory. Set STRETCHC_STATE to a directory, or set HOME."));
@@ -38,7 +38,7 @@ public record LabHome(Path labs) {
     }
 
     /** Returns the copy of the topology that the servers of a lab run. */
-    public Path topology(LabName name) {
+    public Path topologyCopy(LabName name) {
         return directory(name).resolve("topology.yaml");
     }
 
@@ -52,7 +52,7 @@ public record LabHome(Path labs) {
     }
 
     /** Returns the problems of labs whose state cannot be read or is missing, one sentence each. */
-    public List<String> broken() throws LocalServerException {
+    public List<String> findProblems() throws LocalServerException {
         var problems = new ArrayList<String>();
         readAll(problems);
         return problems;
@@ -81,7 +81,7 @@ public record LabHome(Path labs) {
      *
      * @return the number of processes that were killed
      */
-    public int clear(LabName name) throws LocalServerException {
+    public int forceRemove(LabName name) throws LocalServerException {
         int ended = Processes.killBelow(directory(name));
         Optional<Namespaces> network = Namespaces.findOwnedBy(directory(name));
         if (network.isPresent()) {
@@ -148,7 +148,7 @@ public record LabHome(Path labs) {
     Closeable lock(LabName name) throws LocalServerException {
         create(name);
         try {
-            return OwnerOnly.locked(labs.resolve(name.text() + ".lock"))
+            return OwnerOnly.tryLock(labs.resolve(name.text() + ".lock"))
                     .orElseThrow(() -> LocalServerException.refused(
                             "Another command is changing the lab `" + name + "`. Wait until it has ended."));
         } catch (IOException e) {

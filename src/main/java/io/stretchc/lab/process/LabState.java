@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param distance the simulated network between the sites; null for none
  * @param clusters all clusters, the backbone first
  * @param servers the servers and standbys of all clusters
- * @param cuts the pairs of servers, by {@link LocalServer#label}, that are partitioned from each other
+ * @param partitions the pairs of servers, by {@link LocalServer#label}, that are partitioned from each other
  */
 public record LabState(
         @JsonProperty("name") LabName name,
@@ -29,25 +29,25 @@ public record LabState(
         @JsonProperty("leaf_key") String leafKey,
         @JsonProperty("variables") List<String> variables,
         @JsonProperty("network") @Nullable String network,
-        @JsonProperty("distance") @Nullable Distance distance,
+        @JsonProperty("distance") @Nullable WanProfile distance,
         @JsonProperty("clusters") List<Cluster> clusters,
         @JsonProperty("servers") List<LocalServer> servers,
-        @JsonProperty("cuts") List<List<String>> cuts) {
+        @JsonProperty("cuts") List<List<String>> partitions) {
     /**
      * The accounts of a cluster, in each of which the lab has a user.
      *
-     * @param user the prefix of the lab's user names
-     * @param system the system account
+     * @param userPrefix the prefix of the lab's user names
+     * @param systemAccount the system account
      * @param accounts the other accounts
      */
     public record Cluster(
             @JsonProperty("name") String name,
-            @JsonProperty("user") String user,
-            @JsonProperty("system") String system,
+            @JsonProperty("user") String userPrefix,
+            @JsonProperty("system") String systemAccount,
             @JsonProperty("accounts") List<String> accounts) {
         /** Returns the lab's user in an account. */
         public String userIn(String account) {
-            return LabTopology.userIn(user, account);
+            return LabTopology.userIn(userPrefix, account);
         }
     }
 
@@ -62,7 +62,7 @@ public record LabState(
     }
 
     /** Returns the text of a configuration with the password in place of its variable. */
-    public String filled(String configuration) {
+    public String substitutePassword(String configuration) {
         return configuration.replace("$" + LabTopology.PASSWORD_VARIABLE, "\"" + password + "\"");
     }
 
@@ -88,7 +88,17 @@ public record LabState(
 
     LabState withServers(List<LocalServer> newServers) {
         return new LabState(
-                name, topology, digest, password, leafKey, variables, network, distance, clusters, newServers, cuts);
+                name,
+                topology,
+                digest,
+                password,
+                leafKey,
+                variables,
+                network,
+                distance,
+                clusters,
+                newServers,
+                partitions);
     }
 
     /** Hides the password. */

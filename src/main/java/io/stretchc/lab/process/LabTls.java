@@ -23,9 +23,10 @@ final class LabTls {
     private LabTls() {}
 
     static Tls retained(Tls tls, List<ServerModel> servers, Function<ServerModel, String> address) {
-        TlsBlock routes = tls.of("cluster");
+        TlsBlock routes = tls.forKind("cluster");
         boolean kept = routes != null
-                && servers.stream().allMatch(s -> isValidFor(s.named(routes.certFile()), address.apply(s)));
+                && servers.stream()
+                        .allMatch(s -> isValidFor(s.expandPlaceholders(routes.certFile()), address.apply(s)));
         return kept ? new Tls(Map.of("cluster", routes)) : Tls.NONE;
     }
 
@@ -39,7 +40,7 @@ final class LabTls {
                     .generateCertificate(new ByteArrayInputStream(InputFile.read(path, MAX_CERTIFICATE_BYTES)));
             var names = certificate.getSubjectAlternativeNames();
             return names != null && names.stream().anyMatch(n -> address.equals(n.get(1)));
-        } catch (InputFile.Unreadable | CertificateException e) {
+        } catch (InputFile.UnreadableException | CertificateException e) {
             return false;
         }
     }

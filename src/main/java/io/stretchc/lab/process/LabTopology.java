@@ -3,7 +3,7 @@ package io.stretchc.lab.process;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.RouteLogin;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountName;
@@ -101,7 +101,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 notes.add(reason);
             }
         });
-        if (servers.stream().anyMatch(s -> RouteLogin.of(s) != null)) {
+        if (servers.stream().anyMatch(s -> RouteAuthorization.of(s) != null)) {
             notes.add("The login of routes is left out: the lab listens on this machine only.");
         }
         if (clusters.stream().anyMatch(c -> !c.access().hubs().isEmpty())
@@ -129,13 +129,13 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
 
     /** Removes the setting {@code blockName.name}. */
     private static Setting.Block withoutSetting(Setting.Block settings, String blockName, String name) {
-        var entries = new ArrayList<Setting.Named>();
-        for (Setting.Named entry : settings.entries()) {
+        var entries = new ArrayList<Setting.Entry>();
+        for (Setting.Entry entry : settings.entries()) {
             if (entry.name().equalsIgnoreCase(blockName) && entry.value() instanceof Setting.Block block) {
-                List<Setting.Named> remaining = block.entries().stream()
+                List<Setting.Entry> remaining = block.entries().stream()
                         .filter(inner -> !inner.name().equalsIgnoreCase(name))
                         .toList();
-                entries.add(new Setting.Named(entry.name(), new Setting.Block(remaining)));
+                entries.add(new Setting.Entry(entry.name(), new Setting.Block(remaining)));
             } else {
                 entries.add(entry);
             }
@@ -186,13 +186,13 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         List<ServerModel> servers =
                 cluster.servers().stream().map(s -> adaptServer(cluster, s)).toList();
         List<ServerModel> standbys =
-                cluster.reserves().stream().map(s -> adaptServer(cluster, s)).toList();
+                cluster.standbys().stream().map(s -> adaptServer(cluster, s)).toList();
         boolean allRoutesMapped = cluster.routes().stream().allMatch(addresses::containsKey);
         List<HostPort> routes = allRoutesMapped
                 ? cluster.routes().stream()
                         .map(r -> Objects.requireNonNull(addresses.get(r)))
                         .toList()
-                : servers.stream().map(ServerModel::route).toList();
+                : servers.stream().map(ServerModel::routeAddress).toList();
         List<ClusterModel.LeafRemote> remotes = cluster.remotes().stream()
                 .map(remote -> adaptRemote(remote, addresses))
                 .toList();
@@ -216,7 +216,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
     /** Returns the gateways of a cluster if all lead to this machine without TLS; otherwise null. */
     static @Nullable GatewaySpec localGateway(ClusterModel cluster) {
         GatewaySpec gateway = cluster.gateway();
-        if (gateway == null || cluster.tls().of("gateway") != null) {
+        if (gateway == null || cluster.tls().forKind("gateway") != null) {
             return null;
         }
         return gateway.clusters().stream().allMatch(LabTopology::isLocalWithoutTls) ? gateway : null;
@@ -225,7 +225,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
     private static boolean isLocalWithoutTls(GatewaySpec.Remote remote) {
         return remote.tls() == null
                 && remote.hosts().stream()
-                        .allMatch(address -> HostPort.loopback(address.substring(0, address.lastIndexOf(':'))));
+                        .allMatch(address -> HostPort.isLoopback(address.substring(0, address.lastIndexOf(':'))));
     }
 
     private static boolean hasLeafWithKey(ResolvedTopology topology) {
@@ -248,7 +248,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 server.name(),
                 server.role(),
                 server.site(),
-                server.home(),
+                server.declaredSite(),
                 endpoint.host(),
                 endpoint.host(),
                 /* advertise= */ false,
@@ -281,7 +281,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 }
             }
             users.add(labUser(prefix, account.name()));
-            accounts.add(account.with(users, account.global() ? Setting.Block.EMPTY : account.extra()));
+            accounts.add(account.withUsersAndExtra(users, account.isGlobal() ? Setting.Block.EMPTY : account.extra()));
         }
         var usedAccounts = new LinkedHashSet<AccountName>();
         streams.forEach(stream -> usedAccounts.add(stream.account()));
@@ -309,7 +309,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
             if (leafAccount == null ? !account.system() : account.name().equals(leafAccount)) {
                 var users = new ArrayList<>(account.users());
                 users.add(new UserSpec(null, null, leafKey, null, null, Setting.Block.EMPTY));
-                accounts.set(i, account.with(users, account.extra()));
+                accounts.set(i, account.withUsersAndExtra(users, account.extra()));
                 return;
             }
         }

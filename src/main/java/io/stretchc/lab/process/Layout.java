@@ -59,7 +59,7 @@ record Layout(Map<String, Endpoint> endpoints) {
                 String path = configurationPath(cluster, server);
                 endpoints.put(path, chooser.choose(path, server));
             }
-            for (ServerModel replacement : cluster.reserves(Role.REPLACEMENT)) {
+            for (ServerModel replacement : cluster.standbys(Role.REPLACEMENT)) {
                 for (ServerModel server : cluster.servers()) {
                     if (server.host().equals(replacement.host())
                             && server.ports().equals(replacement.ports())) {
@@ -105,7 +105,8 @@ record Layout(Map<String, Endpoint> endpoints) {
         var nextPort = new AtomicInteger(firstPort);
         Layout layout = assign(
                 clusters,
-                (path, server) -> new Endpoint(LOOPBACK, server.ports().with(port -> nextPort.getAndIncrement())));
+                (path, server) ->
+                        new Endpoint(LOOPBACK, server.ports().mapNumbers(port -> nextPort.getAndIncrement())));
         checkPortRange(firstPort, nextPort.get());
         return layout;
     }
@@ -198,9 +199,9 @@ record Layout(Map<String, Endpoint> endpoints) {
             }
             if (old != null && old.ports().size() == server.ports().byPurpose().size()) {
                 Iterator<Integer> oldPorts = old.ports().iterator();
-                return server.ports().with(port -> oldPorts.next());
+                return server.ports().mapNumbers(port -> oldPorts.next());
             }
-            return server.ports().with(port -> nextPort++);
+            return server.ports().mapNumbers(port -> nextPort++);
         }
     }
 
@@ -216,7 +217,7 @@ record Layout(Map<String, Endpoint> endpoints) {
         return clusters.stream()
                 .flatMap(ClusterModel::all)
                 .map(ServerModel::host)
-                .allMatch(HostPort::loopback);
+                .allMatch(HostPort::isLoopback);
     }
 
     /** Returns the path that the configuration of a server had while the server was a replacement. */
@@ -225,6 +226,6 @@ record Layout(Map<String, Endpoint> endpoints) {
     }
 
     private static String configurationPath(ClusterModel cluster, ServerModel server) {
-        return cluster.directory() + "/" + server.file();
+        return cluster.directory() + "/" + server.configPath();
     }
 }

@@ -35,7 +35,7 @@ final class Namespaces {
 
     private final String network;
     private final String bridge;
-    private final @Nullable Distance distance;
+    private final @Nullable WanProfile distance;
 
     /**
      * Describes a network, without creating anything.
@@ -43,7 +43,7 @@ final class Namespaces {
      * @param network the first three octets of its addresses with a trailing dot, such as {@code 10.213.0.}
      * @param distance the simulated network between the sites; null for none
      */
-    Namespaces(String network, @Nullable Distance distance) {
+    Namespaces(String network, @Nullable WanProfile distance) {
         this.network = network;
         this.bridge = BRIDGE_PREFIX + network.split("\\.", -1)[2];
         this.distance = distance;
@@ -108,13 +108,13 @@ final class Namespaces {
     void up(List<LocalServer> servers, Path directory) throws LocalServerException {
         tryClaim(directory); // The lab may own the network already.
         var sites = new TreeSet<String>();
-        servers.forEach(s -> sites.add(s.place()));
+        servers.forEach(s -> sites.add(s.location()));
         if (distance != null) {
             connectSites(sites, distance);
             if (!hasLink(bridge + "o")) {
                 runOrFail("ip link add %s type veth peer name %s", bridge + "o", bridge + "p");
                 attach(bridge + "o", bridge);
-                attach(bridge + "p", siteBridge(servers.get(0).place()));
+                attach(bridge + "p", siteBridge(servers.get(0).location()));
             }
         }
         List<String> existingNamespaces = listNamespaces();
@@ -130,7 +130,7 @@ final class Namespaces {
     }
 
     /** Creates a bridge for each site, and a WAN link for each pair of sites. */
-    private void connectSites(SortedSet<String> sites, Distance profile) throws LocalServerException {
+    private void connectSites(SortedSet<String> sites, WanProfile profile) throws LocalServerException {
         for (String site : sites) {
             if (!hasLink(siteBridge(site))) {
                 runOrFail("ip link add %s type bridge", siteBridge(site));
@@ -147,7 +147,7 @@ final class Namespaces {
         String hostLink = bridge + "v" + server.host().substring(network.length());
         runOrFail("ip netns add %s", namespace);
         runOrFail("ip link add %s type veth peer name eth0 netns %s", hostLink, namespace);
-        attach(hostLink, distance == null ? bridge : siteBridge(server.place()));
+        attach(hostLink, distance == null ? bridge : siteBridge(server.location()));
         runOrFail("ip -n %s addr add %s/24 dev eth0", namespace, server.host());
         runOrFail("ip -n %s link set lo up", namespace);
         runOrFail("ip -n %s link set eth0 up", namespace);
@@ -173,7 +173,7 @@ final class Namespaces {
         for (LocalServer server : servers) {
             runOrFail(
                     "ip -n %s route replace %s/32 dev %s src %s",
-                    namespace, server.host(), shortHash(server.place()), clientAddress);
+                    namespace, server.host(), shortHash(server.location()), clientAddress);
         }
     }
 
@@ -246,16 +246,16 @@ final class Namespaces {
     }
 
     static boolean hasLink(String link) throws LocalServerException {
-        return run("ip link show %s", link).ok();
+        return run("ip link show %s", link).isSuccess();
     }
 
     @FormatMethod
     static void runOrFail(String command, Object... values) throws LocalServerException {
         ProcessResult result = run(command, values);
-        if (!result.ok()) {
+        if (!result.isSuccess()) {
             throw LocalServerException.refused(
                     "The networks of the lab cannot be created on this machine (`" + command.formatted(values) + "`: "
-                            + result.reason() + "). Network namespaces need Linux, iproute2 and the right to"
+                            + result.failureReason() + "). Network namespaces need Linux, iproute2 and the right to"
                             + " administer networks, which root has. Leave out `--netns` to make a lab that"
                             + " cannot be partitioned.");
         }

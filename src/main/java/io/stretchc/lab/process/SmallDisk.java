@@ -79,9 +79,10 @@ final class SmallDisk {
     private static void run(String script, Path store) throws LocalServerException {
         ProcessResult result = ProcessRunner.run(
                 SCRIPT_TIMEOUT, "sh", "-c", script, "sh", store.toString(), Integer.toString(FREE_KB), DEVICE_NAME);
-        if (!result.ok()) {
-            throw LocalServerException.unreachable("The store " + store + " cannot be moved to another disk ("
-                    + result.reason() + "). Mounting a disk needs Linux and the right to mount, which root has.");
+        if (!result.isSuccess()) {
+            throw LocalServerException.unreachable(
+                    "The store " + store + " cannot be moved to another disk (" + result.failureReason()
+                            + "). Mounting a disk needs Linux and the right to mount, which root has.");
         }
     }
 }

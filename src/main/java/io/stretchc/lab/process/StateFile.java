@@ -94,7 +94,7 @@ record StateFile(Path file) {
         LabState state = MAPPER.read(tree, LabState.class);
         if (state.clusters().isEmpty()
                 || LabName.parse(state.name().text()).isEmpty()
-                || state.cuts().stream().anyMatch(c -> c.size() != 2)) {
+                || state.partitions().stream().anyMatch(c -> c.size() != 2)) {
             throw new FormatException("it has no cluster, no valid name, or a cut that is not between two servers");
         }
         return state;

@@ -21,7 +21,7 @@ record WanLink(String name) {
     private static final String QUEUE_BYTES = "64000000";
 
     /** Creates the link, unless it exists. */
-    void create(String bridge, String otherBridge, Distance distance) throws LocalServerException {
+    void create(String bridge, String otherBridge, WanProfile distance) throws LocalServerException {
         if (Namespaces.hasLink(name + "a") && Namespaces.hasLink(name + "b")) {
             return;
         }
@@ -33,7 +33,7 @@ record WanLink(String name) {
         Namespaces.attachIsolated(name + "b", otherBridge);
     }
 
-    private boolean tryCreateWithNetem(Distance distance) throws LocalServerException {
+    private boolean tryCreateWithNetem(WanProfile distance) throws LocalServerException {
         Namespaces.runOrFail("ip link add %s type veth peer name %s", name + "a", name + "b");
         for (String end : List.of(name + "a", name + "b")) {
             ProcessResult netem = Namespaces.run(
@@ -44,9 +44,9 @@ record WanLink(String name) {
                     distance.jitter().toMillis(),
                     distance.lossText());
             // With jitter, netem reorders packets unless it has a FIFO queue.
-            if (!netem.ok()
+            if (!netem.isSuccess()
                     || !Namespaces.run("tc qdisc add dev %s parent 1:1 pfifo limit %s", end, QUEUE_PACKETS)
-                            .ok()) {
+                            .isSuccess()) {
                 Namespaces.runOrFail("ip link del %s", name + "a");
                 return false;
             }
@@ -54,7 +54,7 @@ record WanLink(String name) {
         return true;
     }
 
-    private void createWithVde(Distance distance) throws LocalServerException {
+    private void createWithVde(WanProfile distance) throws LocalServerException {
         Path directory;
         try {
             directory = Files.createTempDirectory("stretchc");
@@ -78,11 +78,11 @@ record WanLink(String name) {
 
     private static void startVdeProcess(String command, Object... values) throws LocalServerException {
         ProcessResult result = Namespaces.run(command, values);
-        if (!result.ok()) {
+        if (!result.isSuccess()) {
             throw LocalServerException.refused(
                     "The sites of the lab cannot be put apart: the kernel of this machine has no netem, and `"
                             + command.split(" ", 2)[0] + "`, which is used instead, did not start ("
-                            + result.reason()
+                            + result.failureReason()
                             + "). Install the Debian packages vde-switch and vde-wirefilter, or leave out `--delay`,"
                             + " `--jitter` and `--loss`.");
         }

@@ -2,14 +2,14 @@ package io.stretchc.lab.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.stretchc.lab.ledger.AckFloorRegression;
 import io.stretchc.lab.ledger.AckGap;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.Divergence;
-import io.stretchc.lab.ledger.FloorBack;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.Interval;
 import io.stretchc.lab.ledger.Intervals;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LossPosition;
 import io.stretchc.lab.ledger.StreamAudit;
 import io.stretchc.lab.ledger.StreamKind;
@@ -86,7 +86,7 @@ public final class AuditView {
             @JsonProperty("home") boolean inOwnSite) {}
 
     public static String json(AuditReport report) {
-        Header header = report.header();
+        LedgerHeader header = report.header();
         return JsonResult.document(new AuditJson(
                 header.run(),
                 header.started(),
@@ -126,7 +126,7 @@ public final class AuditView {
                 toJson(audit.unexpected()),
                 audit.divergences(),
                 audit.behind(),
-                audit.floorsBack().stream().map(AuditView::toJson).toList(),
+                audit.ackFloorRegressions().stream().map(AuditView::toJson).toList(),
                 audit.messagesByServer(),
                 audit.unread());
     }
@@ -138,16 +138,16 @@ public final class AuditView {
                 Optional.of(intervals.omitted()).filter(omitted -> omitted > 0));
     }
 
-    private static RegressionJson toJson(FloorBack regression) {
+    private static RegressionJson toJson(AckFloorRegression regression) {
         return new RegressionJson(
                 regression.consumer(),
                 regression.highest(),
                 regression.found(),
-                regression.lasting() ? Optional.empty() : Optional.of(seconds(regression.at())),
-                regression.lasting());
+                regression.isLasting() ? Optional.empty() : Optional.of(seconds(regression.at())),
+                regression.isLasting());
     }
 
-    private static ConnectionJson toJson(LedgerEntry.Moved connection) {
+    private static ConnectionJson toJson(LedgerEntry.Connected connection) {
         return new ConnectionJson(
                 seconds(connection.at()), connection.site(), connection.server(), connection.inOwnSite());
     }

@@ -2,6 +2,7 @@ package io.stretchc.language.diag;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.platform.text.Messages;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public record Diagnostic(
     /**
      * Creates a diagnostic with the severity of its code.
      *
-     * @param text a template for {@link Messages#text}: the message, an empty line, and the fix
+     * @param text a template for {@link Messages#format}: the message, an empty line, and the fix
      */
     @FormatMethod
     public static Diagnostic of(
@@ -33,7 +34,7 @@ public record Diagnostic(
             List<Related> related,
             @FormatString String text,
             @Nullable Object... values) {
-        String[] parts = Messages.text(text, values).split("\n\n", 2);
+        String[] parts = Messages.format(text, values).split("\n\n", 2);
         return new Diagnostic(code, code.severity(), file, span, parts[0], parts[1], related);
     }
 

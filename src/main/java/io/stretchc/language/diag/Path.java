@@ -25,7 +25,7 @@ public record Path(@Nullable Path parent, String segment, boolean pointsAtKey) {
     }
 
     /** Visits the items of the list at this path, each with its own path. */
-    public <T> void each(List<T> items, BiConsumer<T, Path> visitor) {
+    public <T> void forEachItem(List<T> items, BiConsumer<T, Path> visitor) {
         for (int i = 0; i < items.size(); i++) {
             visitor.accept(items.get(i), at(i));
         }

@@ -29,14 +29,14 @@ final class SettingReader {
                 mapping.entries().stream().map(SettingReader::readEntry).toList());
     }
 
-    private static Setting.Named readEntry(Entry entry) {
+    private static Setting.Entry readEntry(Entry entry) {
         String name = entry.key().text();
-        return new Setting.Named(name, readValue(name, entry.value()));
+        return new Setting.Entry(name, readValue(name, entry.value()));
     }
 
     private static Setting readValue(String name, SourceNode node) {
         if (node instanceof Sequence sequence) {
-            return new Setting.Many(
+            return new Setting.Sequence(
                     sequence.items().stream().map(item -> readValue(name, item)).toList());
         }
         if (node instanceof Mapping mapping) {

@@ -46,7 +46,7 @@ final class StreamSpecReader {
         boolean isBucket = kind != Kind.STREAM;
         return new StreamSpec.Config(
                 fields.getString("description"),
-                isBucket ? name.bucket() : fields.getStrings("subjects"),
+                isBucket ? name.bucketSubjects() : fields.getStrings("subjects"),
                 fields.getString("retention", "limits"),
                 fields.getString("storage", "file"),
                 fields.getString("discard", isBucket ? "new" : "old"),

@@ -3,12 +3,12 @@ package io.stretchc.language.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.diag.Path;
-import io.stretchc.language.diag.Secrets;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.SourceDocument;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.Secrets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +27,9 @@ public record SchemaCheck(TopologySchema schema) {
     /**
      * The result of the validation.
      *
-     * @param broken the paths of the invalid values, including those for which no diagnostic is shown
+     * @param invalidPaths the paths of the invalid values, including those for which no diagnostic is shown
      */
-    public record Verdict(List<Diagnostic> diagnostics, List<Path> broken) {}
+    public record Verdict(List<Diagnostic> diagnostics, List<Path> invalidPaths) {}
 
     public Verdict check(SourceDocument document) {
         List<SchemaViolation> violations = schema.validate(JsonView.forValidation(document.root(), schema));
@@ -52,7 +52,7 @@ public record SchemaCheck(TopologySchema schema) {
         }
         var all = new ArrayList<>(shown);
         Diagnostic last = all.remove(all.size() - 1);
-        String fix = last.fix() + " The schema has " + Messages.number(omitted)
+        String fix = last.fix() + " The schema has " + Messages.formatNumber(omitted)
                 + " more findings, which are not shown; run again after fixing these.";
         all.add(new Diagnostic(
                 last.code(), last.severity(), last.file(), last.span(), last.message(), fix, last.related()));
@@ -85,14 +85,14 @@ public record SchemaCheck(TopologySchema schema) {
                     """, formatPath(at));
             return;
         }
-        if (value.isTextual() && Secrets.looksSecret(value.asText())) {
+        if (value.isTextual() && Secrets.looksLikeSecret(value.asText())) {
             return; // TextRules reports a secret wherever it appears
         }
         if (violation.keyword().equals("additionalProperties")) {
             reportUnknownKey(violation, at, diagnostics, invalidPaths);
             return;
         }
-        String name = at.parent() == null ? "" : Messages.of(formatPath(at));
+        String name = at.parent() == null ? "" : Messages.quote(formatPath(at));
         var wording = new SchemaWording(violation, name);
         diagnostics.add(wording.code(), at, "%s", wording.text());
     }
@@ -100,7 +100,7 @@ public record SchemaCheck(TopologySchema schema) {
     /** Returns whether a key on this path usually holds a secret, which a message must not repeat. */
     private static boolean isSecretPath(Path at) {
         for (Path ancestor = at; ancestor != null; ancestor = ancestor.parent()) {
-            if (Secrets.namesSecret(ancestor.segment())) {
+            if (Secrets.isSecretKey(ancestor.segment())) {
                 return true;
             }
         }
@@ -113,8 +113,8 @@ public record SchemaCheck(TopologySchema schema) {
         Path keyPath = at.child(key).key();
         invalidPaths.add(keyPath);
         List<String> known = violation.knownKeys();
-        String fix = Nearest.to(key, known)
-                .map(m -> "Did you mean " + Messages.of(m) + "?")
+        String fix = NameSuggester.findClosest(key, known)
+                .map(m -> "Did you mean " + Messages.quote(m) + "?")
                 .orElse("Known keys here: " + String.join(", ", known) + ".");
         if (key.equals("consumers")
                 && at.parent() != null
@@ -122,7 +122,7 @@ public record SchemaCheck(TopologySchema schema) {
             fix = "stretchc does not manage consumers. Remove the key, and create them in the application or with"
                     + " `nats consumer add`.";
         }
-        String name = at.parent() == null ? "the file" : Messages.of(formatPath(at));
+        String name = at.parent() == null ? "the file" : Messages.quote(formatPath(at));
         diagnostics.add(Code.SC101, keyPath, "The key `%s` is unknown in %s.\n\n%s", key, name, fix);
     }
 

@@ -2,9 +2,9 @@ package io.stretchc.language.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.language.diag.Nearest;
+import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,13 +31,13 @@ record SchemaWording(SchemaViolation violation, String name) {
     String text() {
         JsonNode value = violation.value();
         String rule = violation.keywordValue().asText();
-        String quotedValue = Messages.of(value.isTextual() ? value.asText() : value.toString());
+        String quotedValue = Messages.quote(value.isTextual() ? value.asText() : value.toString());
         String notAllowed = "The value " + quotedValue + " is not allowed for " + name + ".\n\n";
         String tooFew = describeEntryCount() + ", where at least " + rule + " is expected.\n\n";
         String tooMany = describeEntryCount() + ", where at most " + rule + " is expected.\n\n";
         return switch (violation.keyword()) {
             case "required" ->
-                "The key " + Messages.of(violation.property()) + " is missing in "
+                "The key " + Messages.quote(violation.property()) + " is missing in "
                         + (name.isEmpty() ? "the file" : name)
                         + ".\n\nAdd `" + violation.property() + ":`"
                         + exampleClause(violation.schema().path("properties").path(violation.property())) + ".";
@@ -47,8 +47,8 @@ record SchemaWording(SchemaViolation violation, String name) {
             case "enum", "const" -> notAllowed + suggestChoice();
             case "minItems" -> tooFew + "Add an entry.";
             case "maxItems" -> tooMany + "Remove the surplus entries.";
-            case "minProperties" -> tooFew + "Give one of " + Messages.all(violation.knownKeys()) + ".";
-            case "maxProperties" -> tooMany + "Give one of " + Messages.all(violation.knownKeys()) + ".";
+            case "minProperties" -> tooFew + "Give one of " + Messages.quoteAll(violation.knownKeys()) + ".";
+            case "maxProperties" -> tooMany + "Give one of " + Messages.quoteAll(violation.knownKeys()) + ".";
             case "minimum" -> notAllowed + "Give at least " + rule + ".";
             case "maximum" -> notAllowed + "Give at most " + rule + ".";
             case "minLength" ->
@@ -63,7 +63,7 @@ record SchemaWording(SchemaViolation violation, String name) {
 
     private String suggestForm() {
         var forms = new ArrayList<String>();
-        violation.schema().path("examples").forEach(e -> forms.add(Messages.of(e.asText())));
+        violation.schema().path("examples").forEach(e -> forms.add(Messages.quote(e.asText())));
         String examples = String.join(" or ", forms.subList(0, Math.min(MAX_EXAMPLES, forms.size())));
         return examples.isEmpty() ? "See the schema for the required form." : "Use a form such as " + examples + ".";
     }
@@ -95,11 +95,11 @@ record SchemaWording(SchemaViolation violation, String name) {
         JsonNode rule = violation.keywordValue();
         List<String> allowed = rule.isArray() ? JsonText.texts(rule) : List.of(rule.asText());
         if (allowed.size() == 1) {
-            return "Write " + Messages.of(allowed.get(0)) + ".";
+            return "Write " + Messages.quote(allowed.get(0)) + ".";
         }
         String all = "Allowed: " + String.join(", ", allowed) + ".";
-        return Nearest.to(violation.value().asText(), allowed)
-                .map(m -> "Did you mean " + Messages.of(m) + "? " + all)
+        return NameSuggester.findClosest(violation.value().asText(), allowed)
+                .map(m -> "Did you mean " + Messages.quote(m) + "? " + all)
                 .orElse(all);
     }
 
@@ -122,8 +122,8 @@ record SchemaWording(SchemaViolation violation, String name) {
             case ARRAY -> "a list";
             case OBJECT, POJO -> "a mapping";
             case BOOLEAN -> "the boolean `" + value.asText() + "`";
-            case NUMBER -> "the number " + Messages.of(value.asText());
-            case STRING, BINARY -> "the text " + Messages.of(value.asText());
+            case NUMBER -> "the number " + Messages.quote(value.asText());
+            case STRING, BINARY -> "the text " + Messages.quote(value.asText());
         };
     }
 

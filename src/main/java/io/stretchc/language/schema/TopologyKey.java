@@ -19,7 +19,7 @@ public record TopologyKey(TopologySchema schema, String name, JsonNode node, boo
     }
 
     /** Returns the last segment of the name, such as {@code host}. */
-    public String word() {
+    public String simpleName() {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
@@ -57,13 +57,13 @@ public record TopologyKey(TopologySchema schema, String name, JsonNode node, boo
     }
 
     /** Returns the allowed values; empty if the key is not an enumeration. */
-    public List<String> values() {
+    public List<String> allowedValues() {
         return Stream.concat(keywordValues("enum").flatMap(JsonNode::valueStream), keywordValues("const"))
                 .map(JsonNode::asText)
                 .toList();
     }
 
-    public Optional<String> usual() {
+    public Optional<String> defaultValue() {
         return keywordValues("default").findFirst().map(TopologyKey::format);
     }
 
@@ -76,7 +76,7 @@ public record TopologyKey(TopologySchema schema, String name, JsonNode node, boo
     }
 
     /** Returns the keys of this mapping, or of each item of this list. */
-    public List<TopologyKey> keys() {
+    public List<TopologyKey> children() {
         JsonNode items = schema.items(node);
         String separator = items.isMissingNode() ? "." : "[].";
         String prefix = name.isEmpty() ? "" : name + separator;
@@ -96,8 +96,8 @@ public record TopologyKey(TopologySchema schema, String name, JsonNode node, boo
     }
 
     /** Returns all keys below this one, depth first. */
-    public Stream<TopologyKey> all() {
-        return keys().stream().flatMap(k -> Stream.concat(Stream.of(k), k.all()));
+    public Stream<TopologyKey> descendants() {
+        return children().stream().flatMap(k -> Stream.concat(Stream.of(k), k.descendants()));
     }
 
     /** Returns the values of a keyword: first in the key's own schema, then in those that it refers to. */

@@ -100,7 +100,7 @@ public final class TopologySchema {
     /** Compiles a schema from its JSON text. */
     public static TopologySchema of(String json) {
         try {
-            return new TopologySchema(JsonText.read(json));
+            return new TopologySchema(JsonText.parse(json));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("the packaged schema is not JSON", e);
         }

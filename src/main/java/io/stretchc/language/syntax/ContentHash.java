@@ -17,14 +17,14 @@ import java.util.List;
  * requires the rest of the file, which contains the salt anyway.
  */
 final class ContentHash {
-    private final MessageDigest digest = Sha256.begin();
+    private final MessageDigest digest = Sha256.newDigest();
 
     private ContentHash() {}
 
     static String of(SourceNode node) {
         var hash = new ContentHash();
         hash.add(node);
-        return Sha256.named(hash.digest);
+        return Sha256.prefixedHex(hash.digest);
     }
 
     private void add(SourceNode node) {

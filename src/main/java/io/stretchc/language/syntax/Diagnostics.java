@@ -4,8 +4,8 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Path;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -35,7 +35,7 @@ public final class Diagnostics {
     /**
      * Adds a diagnostic with the severity of its code.
      *
-     * @param text a template for {@link Messages#text}: the message, an empty line, and the fix
+     * @param text a template for {@link Messages#format}: the message, an empty line, and the fix
      */
     @FormatMethod
     public void add(Code code, Path at, @FormatString String text, @Nullable Object... values) {

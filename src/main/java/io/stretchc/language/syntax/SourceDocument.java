@@ -56,7 +56,7 @@ public record SourceDocument(String file, SourceNode root) {
     }
 
     /** Visits all non-empty scalars, except in {@code extra} and {@code metadata}. */
-    public void texts(Visitor visitor) {
+    public void visitScalars(Visitor visitor) {
         visit(root, "", Path.ROOT, visitor);
     }
 
@@ -66,7 +66,7 @@ public record SourceDocument(String file, SourceNode root) {
                     .forEach(e ->
                             visit(e.value(), e.key().text(), at.child(e.key().text()), visitor));
         } else if (node instanceof Sequence sequence) {
-            at.each(sequence.items(), (item, itemAt) -> visit(item, key, itemAt, visitor));
+            at.forEachItem(sequence.items(), (item, itemAt) -> visit(item, key, itemAt, visitor));
         } else if (node instanceof SourceNode.Scalar scalar
                 && scalar.isWithinLengthLimit()
                 && !scalar.text().isEmpty()) {

@@ -4,13 +4,13 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.diag.Span;
 import io.stretchc.language.syntax.SourceNode.Entry;
 import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ final class TreeBuilder {
         boolean isTooLarge = converted.size > MAX_NODES || mergedValueCount > MAX_NODES;
         if (isTooLarge || converted.depth > YamlReader.MAX_DEPTH) {
             String limit = isTooLarge
-                    ? "expand into more than " + Messages.number(MAX_NODES) + " values"
+                    ? "expand into more than " + Messages.formatNumber(MAX_NODES) + " values"
                     : "nest mappings and lists more than " + YamlReader.MAX_DEPTH + " levels deep";
             report(Code.YM104, span(root), """
                     The aliases of this document %s.

@@ -2,8 +2,8 @@ package io.stretchc.language.syntax;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Span;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,7 +123,7 @@ final class YamlProblem {
         String problem = String.valueOf(error.getMessage());
         return problem.contains("Nesting Depth")
                 ? "Mappings and lists are nested more than " + YamlReader.MAX_DEPTH + " levels deep."
-                : "The YAML cannot be read: " + Messages.plain(problem) + ".";
+                : "The YAML cannot be read: " + Messages.sanitize(problem) + ".";
     }
 
     /** Text copied from a web page often has spaces such as U+00A0, which look normal but are letters to YAML. */
@@ -155,14 +155,14 @@ final class YamlProblem {
         for (Wording wording : WORDINGS) {
             Matcher match = Pattern.compile(wording.pattern).matcher(problem);
             if (match.find()) {
-                String value = match.groupCount() == 0 ? "" : Messages.plain(match.group(1));
+                String value = match.groupCount() == 0 ? "" : Messages.sanitize(match.group(1));
                 List<Diagnostic.Related> related = wording.contextNote.isEmpty() || contextStart == null
                         ? List.of()
                         : List.of(new Diagnostic.Related(file, contextStart, wording.contextNote));
                 Span span = wording.anchor == Anchor.CONTEXT_START && contextStart != null
                         ? contextStart
                         : characterAt(error.getProblemMark());
-                String text = Messages.joined(wording.text).replace("{}", value);
+                String text = Messages.joinLines(wording.text).replace("{}", value);
                 return Diagnostic.of(Code.YM101, file, span, related, "%s", text);
             }
         }

@@ -4,9 +4,9 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.diag.Span;
+import io.stretchc.platform.text.Messages;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Locale;
@@ -87,11 +87,16 @@ public final class YamlReader {
             if (length > MAX_LINE_LENGTH) {
                 var line = new Span(lineNumber, 1, lineNumber, 2);
                 return Optional.of(failure(
-                        file, Code.YM106, line, """
+                        file,
+                        Code.YM106,
+                        line,
+                        """
                         This line has %s characters; the limit is %s.
 
                         Check that this file is a topology, and break the line.
-                        """, Messages.number(length), Messages.number(MAX_LINE_LENGTH)));
+                        """,
+                        Messages.formatNumber(length),
+                        Messages.formatNumber(MAX_LINE_LENGTH)));
             }
             lineStart += length + 1;
         }

@@ -35,7 +35,7 @@ public record Access(
             @Nullable String credsFile) {}
 
     /** Returns the name of the system account, if one is declared. */
-    public Optional<String> system() {
+    public Optional<String> systemAccountName() {
         return accounts.stream()
                 .filter(AccountSpec::system)
                 .map(a -> a.name().text())
@@ -43,7 +43,7 @@ public record Access(
     }
 
     /** Returns the names of all accounts except the system account. */
-    public List<String> served() {
+    public List<String> clientAccountNames() {
         return accounts.stream()
                 .filter(a -> !a.system())
                 .map(a -> a.name().text())
@@ -51,7 +51,7 @@ public record Access(
     }
 
     /** Returns the sites that have subject mappings of their own. */
-    public Set<SiteName> mappedSites() {
+    public Set<SiteName> sitesWithMappings() {
         return accounts.stream()
                 .flatMap(a -> a.mappings().stream())
                 .map(AccountSpec.Mapping::site)
@@ -64,7 +64,7 @@ public record Access(
      *
      * @param site null for any site without mappings of its own
      */
-    public Access at(@Nullable SiteName site) {
+    public Access forSite(@Nullable SiteName site) {
         return new Access(accounts.stream().map(a -> a.forSite(site)).toList(), hubs, operator, noAuthUser);
     }
 

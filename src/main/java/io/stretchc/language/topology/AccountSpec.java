@@ -41,12 +41,12 @@ public record AccountSpec(
     public record Export(@Nullable String stream, @Nullable String service, List<String> accounts) {}
 
     /** Returns whether this is {@code $G}, which nats-server configures outside {@code accounts} (2.9 to 2.15). */
-    public boolean global() {
+    public boolean isGlobal() {
         return name.equals(AccountName.GLOBAL);
     }
 
     /** Returns a copy with only the CLI contexts of the users. In operator mode, nothing else may be declared. */
-    public AccountSpec onlyLogins() {
+    public AccountSpec withOnlyContexts() {
         List<UserSpec> contextUsers = users.stream()
                 .filter(u -> u.context() != null)
                 .map(u -> new UserSpec(null, null, null, null, u.context(), Setting.Block.EMPTY))
@@ -65,7 +65,7 @@ public record AccountSpec(
         return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, imports, applicable, extra);
     }
 
-    public AccountSpec with(List<UserSpec> newUsers, Setting.Block newExtra) {
+    public AccountSpec withUsersAndExtra(List<UserSpec> newUsers, Setting.Block newExtra) {
         return new AccountSpec(
                 name, system, jetstream, newUsers, defaultPermissions, exports, imports, mappings, newExtra);
     }

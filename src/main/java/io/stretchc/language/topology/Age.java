@@ -35,7 +35,7 @@ public record Age(BigDecimal nanoseconds) implements Comparable<Age> {
     }
 
     /** Returns whether the duration is zero. As the maximum age of messages, zero means unlimited. */
-    public boolean none() {
+    public boolean isZero() {
         return nanoseconds.signum() == 0;
     }
 

@@ -11,7 +11,7 @@ public record Bytes(long count) {
     private static final Pattern SIZE = Pattern.compile("(-1|\\d{1,18})(?: ?([KMGT])(B|I|IB)?)?");
 
     /** Returns the value of a limit, or 0 if it is absent or unlimited. */
-    public static long limit(@Nullable Bytes limit) {
+    public static long limitOrZero(@Nullable Bytes limit) {
         return limit == null ? 0 : Math.max(0, limit.count());
     }
 

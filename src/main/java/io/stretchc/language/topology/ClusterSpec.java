@@ -16,7 +16,7 @@ public record ClusterSpec(
         Recovery recovery,
         @Nullable Boolean fencing) {
     /** Returns whether a server must prove that it is still a member before it starts after a boot. On by default. */
-    public boolean fenced() {
+    public boolean isFencingEnabled() {
         return !Boolean.FALSE.equals(fencing);
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public record GatewaySpec(boolean rejectUnknownCluster, List<Remote> clusters) {
 
     /** Returns the remotes except the given cluster. nats-server ignores its own entry in the list (2.9 to 2.15). */
-    public List<Remote> others(String clusterName) {
+    public List<Remote> remotesExcept(String clusterName) {
         return clusters.stream().filter(c -> !c.name().equals(clusterName)).toList();
     }
 

@@ -24,7 +24,7 @@ public record Lifecycle(
     private static final List<String> SERVER_PLACEHOLDERS = List.of("{server}", "{config}", "{store}");
 
     /** Returns whether {@code stop} or {@code start} cannot tell the servers of one host apart. */
-    public boolean onePerHost() {
+    public boolean assumesOneServerPerHost() {
         return kind == Kind.COMMAND && (lacksServerPlaceholder(stop) || lacksServerPlaceholder(start));
     }
 

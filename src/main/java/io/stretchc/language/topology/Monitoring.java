@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param basePath the prefix of paths such as {@code /varz}; null for none
  */
 public record Monitoring(@Nullable String listen, @Nullable String basePath) {
-    public static final Monitoring USUAL = new Monitoring(null, null);
+    public static final Monitoring DEFAULT = new Monitoring(null, null);
 
     /** Returns these settings, with the unset ones inherited from the enclosing level. */
     Monitoring inheritFrom(Monitoring base) {

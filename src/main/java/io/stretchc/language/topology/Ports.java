@@ -17,7 +17,7 @@ public record Ports(Map<String, Integer> byPurpose) {
     public static final Ports NONE = new Ports(Map.of());
 
     /** The ports that every server has, and their defaults. */
-    public static final Ports USUAL = new Ports(Map.of("client", 4222, "cluster", 6222));
+    public static final Ports DEFAULT = new Ports(Map.of("client", 4222, "cluster", 6222));
 
     public Ports {
         var ordered = new LinkedHashMap<String, Integer>();
@@ -31,14 +31,14 @@ public record Ports(Map<String, Integer> byPurpose) {
     }
 
     /** Returns these ports, with the unset ones inherited from the enclosing level. */
-    public Ports over(Ports base) {
+    public Ports inheritFrom(Ports base) {
         var merged = new HashMap<>(base.byPurpose);
         merged.putAll(byPurpose);
         return new Ports(merged);
     }
 
     /** Returns a copy in which each port number is replaced. */
-    public Ports with(UnaryOperator<Integer> mapper) {
+    public Ports mapNumbers(UnaryOperator<Integer> mapper) {
         var mapped = new LinkedHashMap<>(byPurpose);
         mapped.replaceAll((purpose, port) -> mapper.apply(port));
         return new Ports(mapped);

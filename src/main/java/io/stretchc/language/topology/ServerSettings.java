@@ -18,14 +18,14 @@ public record ServerSettings(
         List<String> tags,
         Setting.Block extra) {
     /** Returns these settings, with the unset ones inherited from the enclosing level. */
-    public ServerSettings over(ServerSettings base) {
+    public ServerSettings inheritFrom(ServerSettings base) {
         var allTags = new ArrayList<>(base.tags);
         tags.stream().filter(t -> !allTags.contains(t)).forEach(allTags::add);
         return new ServerSettings(
                 ownOrInherited(host, base.host),
                 ownOrInherited(listen, base.listen),
                 ownOrInherited(advertise, base.advertise),
-                ports.over(base.ports),
+                ports.inheritFrom(base.ports),
                 ownOrInherited(storeDir, base.storeDir),
                 monitoring.inheritFrom(base.monitoring),
                 limits.inheritFrom(base.limits),

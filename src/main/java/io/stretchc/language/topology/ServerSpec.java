@@ -16,12 +16,12 @@ public record ServerSpec(
         @Nullable String unique,
         ServerSettings settings) {
     /** Returns the name for a generation: {@code us_1}, then {@code us_1.1}, {@code us_1.2}. */
-    public ServerName nameIn(int anyGeneration) {
+    public ServerName nameForGeneration(int anyGeneration) {
         return anyGeneration == 0 ? name : new ServerName(name.text() + "." + anyGeneration);
     }
 
     /** Returns the name for the declared generation. */
     public ServerName currentName() {
-        return nameIn(generation);
+        return nameForGeneration(generation);
     }
 }

@@ -16,15 +16,15 @@ public sealed interface Setting {
     record Variable(String name) implements Setting {}
 
     /** A list. */
-    record Many(List<Setting> items) implements Setting {}
+    record Sequence(List<Setting> items) implements Setting {}
 
     /** A block of named settings, in the order of the topology. */
-    record Block(List<Named> entries) implements Setting {
+    record Block(List<Entry> entries) implements Setting {
         public static final Block EMPTY = new Block(List.of());
 
         /** Returns the setting with this name, or null. Like nats-server, it ignores case. */
         public @Nullable Setting get(String name) {
-            for (Named entry : entries) {
+            for (Entry entry : entries) {
                 if (entry.name().equalsIgnoreCase(name)) {
                     return entry.value();
                 }
@@ -39,15 +39,15 @@ public sealed interface Setting {
 
         /** Merges this block over another. Nested blocks on both sides are merged; otherwise this side wins. */
         public Block mergeOver(Block base) {
-            var merged = new ArrayList<Named>();
-            for (Named inherited : base.entries) {
+            var merged = new ArrayList<Entry>();
+            for (Entry inherited : base.entries) {
                 Setting own = get(inherited.name());
                 if (own == null) {
                     merged.add(inherited);
                 } else if (own instanceof Block ownBlock && inherited.value() instanceof Block inheritedBlock) {
-                    merged.add(new Named(inherited.name(), ownBlock.mergeOver(inheritedBlock)));
+                    merged.add(new Entry(inherited.name(), ownBlock.mergeOver(inheritedBlock)));
                 } else {
-                    merged.add(new Named(inherited.name(), own));
+                    merged.add(new Entry(inherited.name(), own));
                 }
             }
             entries.stream().filter(entry -> base.get(entry.name()) == null).forEach(merged::add);
@@ -56,5 +56,5 @@ public sealed interface Setting {
     }
 
     /** An entry of a block. */
-    record Named(String name, Setting value) {}
+    record Entry(String name, Setting value) {}
 }

@@ -22,7 +22,7 @@ public record Site(
         int replacements) {
 
     /** Returns a copy with other servers. A site without servers has no standbys either. */
-    public Site with(List<ServerSpec> newServers) {
+    public Site withServers(List<ServerSpec> newServers) {
         return newServers.isEmpty()
                 ? new Site(name, dc, region, preferredLeader, defaults, newServers, List.of(), List.of(), 0)
                 : new Site(name, dc, region, preferredLeader, defaults, newServers, arbiters, standIns, replacements);

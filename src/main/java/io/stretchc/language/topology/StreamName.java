@@ -6,7 +6,7 @@ import java.util.List;
 /** The name of a stream, unique within its account. */
 public record StreamName(@JsonValue String text) {
     /** Returns the subjects that clients expect of a key-value or object bucket with this name; none for others. */
-    public List<String> bucket() {
+    public List<String> bucketSubjects() {
         String bucket = text.substring(text.indexOf('_') + 1);
         if (text.startsWith("KV_")) {
             return List.of("$KV." + bucket + ".>");

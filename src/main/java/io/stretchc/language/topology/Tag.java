@@ -16,7 +16,7 @@ public final class Tag {
     private Tag() {}
 
     /** Trims a tag and converts it to lower case. Like Go, it converts each code point regardless of its context. */
-    public static String fold(String tag) {
+    public static String normalize(String tag) {
         int from = 0;
         int to = tag.length();
         while (from < to && isWhitespace(tag.charAt(from))) {
@@ -33,22 +33,22 @@ public final class Tag {
     }
 
     /** Returns the normalized tags, sorted and without duplicates. */
-    public static List<String> folded(List<String> tags) {
-        return List.copyOf(new TreeSet<>(tags.stream().map(Tag::fold).toList()));
+    public static List<String> normalizeAll(List<String> tags) {
+        return List.copyOf(new TreeSet<>(tags.stream().map(Tag::normalize).toList()));
     }
 
     /** Returns whether two lists are equal, ignoring case, order and duplicates. */
-    public static boolean same(List<String> one, List<String> other) {
-        return one.equals(other) || folded(one).equals(folded(other));
+    public static boolean areEquivalent(List<String> one, List<String> other) {
+        return one.equals(other) || normalizeAll(one).equals(normalizeAll(other));
     }
 
     /** Returns whether two lists are equivalent if {@code !jetstream} is ignored. */
-    public static boolean sameOpen(List<String> one, List<String> other) {
+    public static boolean areEquivalentIgnoringDrain(List<String> one, List<String> other) {
         return withoutNoStreamsTag(one).equals(withoutNoStreamsTag(other));
     }
 
     private static List<String> withoutNoStreamsTag(List<String> tags) {
-        return folded(tags).stream().filter(t -> !t.equals(NO_STREAMS)).toList();
+        return normalizeAll(tags).stream().filter(t -> !t.equals(NO_STREAMS)).toList();
     }
 
     private static boolean isWhitespace(char c) {
@@ -60,12 +60,13 @@ public final class Tag {
      * !tag} (2.12 and later), and not {@code !jetstream}.
      */
     public static boolean matches(List<String> serverTags, List<String> placementTags) {
-        List<String> normalizedServerTags = serverTags.stream().map(Tag::fold).toList();
+        List<String> normalizedServerTags =
+                serverTags.stream().map(Tag::normalize).toList();
         if (normalizedServerTags.contains(NO_STREAMS)) {
             return false;
         }
         for (String tag : placementTags) {
-            String normalized = fold(tag);
+            String normalized = normalize(tag);
             boolean isExclusion = normalized.startsWith("!");
             if (normalizedServerTags.contains(isExclusion ? normalized.substring(1) : normalized) == isExclusion) {
                 return false;
@@ -80,21 +81,21 @@ public final class Tag {
      *
      * @param kept the servers that keep their replica
      */
-    public static List<ServerName> candidates(
+    public static List<ServerName> findCandidates(
             Collection<ServerName> servers,
             Collection<ServerName> kept,
             List<String> placementTags,
             String uniquePrefix,
             Function<ServerName, List<String>> tagsOf) {
         var usedUniqueValues = new HashSet<String>();
-        kept.forEach(
-                server -> unique(tagsOf.apply(server), uniquePrefix, server).ifPresent(usedUniqueValues::add));
+        kept.forEach(server ->
+                findUniqueValue(tagsOf.apply(server), uniquePrefix, server).ifPresent(usedUniqueValues::add));
         var candidates = new ArrayList<ServerName>();
         for (ServerName server : servers) {
             if (kept.contains(server) || !matches(tagsOf.apply(server), placementTags)) {
                 continue;
             }
-            Optional<String> uniqueValue = unique(tagsOf.apply(server), uniquePrefix, server);
+            Optional<String> uniqueValue = findUniqueValue(tagsOf.apply(server), uniquePrefix, server);
             if (uniqueValue.isPresent() && usedUniqueValues.add(uniqueValue.get())) {
                 candidates.add(server);
             }
@@ -106,8 +107,8 @@ public final class Tag {
      * Returns whether a server may be given this tag temporarily. That excludes tags that identify a server (the unique
      * tag), locate it ({@code dc}, {@code region}), or are exclusions ({@code !tag}, 2.12).
      */
-    public static boolean lendable(String tag, String uniquePrefix) {
-        String normalized = fold(tag);
+    public static boolean canBeTemporary(String tag, String uniquePrefix) {
+        String normalized = normalize(tag);
         return !normalized.startsWith("dc:")
                 && !normalized.startsWith("region:")
                 && !normalized.startsWith("!")
@@ -118,24 +119,24 @@ public final class Tag {
      * Returns whether a placement tag disables the uniqueness check for its streams. Any tag with the unique prefix
      * does, even an exclusion such as {@code !unique:us_1} (2.12).
      */
-    public static boolean disablesUnique(String placementTag, String uniquePrefix) {
-        return isUnique(fold(placementTag).replaceFirst("^!", ""), uniquePrefix);
+    public static boolean disablesUniqueness(String placementTag, String uniquePrefix) {
+        return isUnique(normalize(placementTag).replaceFirst("^!", ""), uniquePrefix);
     }
 
     /** Returns whether a tag has the unique prefix. An empty prefix means that the cluster has no unique tag. */
     public static boolean isUnique(String tag, String uniquePrefix) {
-        return !uniquePrefix.isEmpty() && fold(tag).startsWith(fold(uniquePrefix));
+        return !uniquePrefix.isEmpty() && normalize(tag).startsWith(normalize(uniquePrefix));
     }
 
     /**
      * Returns the value that must differ between the replicas of a stream: the server's unique tag, or its name if the
      * cluster has no unique tag. Empty if the server lacks the tag, in which case it is never assigned a replica.
      */
-    public static Optional<String> unique(List<String> serverTags, String uniquePrefix, ServerName server) {
+    public static Optional<String> findUniqueValue(List<String> serverTags, String uniquePrefix, ServerName server) {
         return uniquePrefix.isEmpty()
                 ? Optional.of(server.text())
                 : serverTags.stream()
-                        .map(Tag::fold)
+                        .map(Tag::normalize)
                         .filter(t -> isUnique(t, uniquePrefix))
                         .findFirst();
     }

@@ -12,7 +12,7 @@ public record Tls(Map<String, TlsBlock> blocks) {
     public static final Tls NONE = new Tls(Map.of());
 
     /** Returns the settings for a kind of connection, or null if it does not use TLS. */
-    public @Nullable TlsBlock of(String kind) {
+    public @Nullable TlsBlock forKind(String kind) {
         return blocks.get(kind);
     }
 }

@@ -43,20 +43,21 @@ public record Topology(
     }
 
     /** Returns the tags that a server needs to hold a replica of the stream. */
-    public List<String> tags(StreamSpec stream) {
+    public List<String> placementTags(StreamSpec stream) {
         return placement(stream.placement()).map(Placement::tags).orElse(List.of());
     }
 
     /** Returns the site that a server's {@code dc} or {@code region} tag identifies. */
     public Optional<SiteName> siteOf(List<String> serverTags) {
-        List<String> normalized = Tag.folded(serverTags);
+        List<String> normalized = Tag.normalizeAll(serverTags);
         return sites.stream()
-                .filter(s -> s.tag().map(Tag::fold).filter(normalized::contains).isPresent())
+                .filter(s ->
+                        s.tag().map(Tag::normalize).filter(normalized::contains).isPresent())
                 .map(Site::name)
                 .findFirst();
     }
 
-    public Topology with(List<Site> newSites) {
+    public Topology withSites(List<Site> newSites) {
         return withSitesAndStreams(newSites, streams);
     }
 

@@ -28,7 +28,7 @@ public record UserSpec(
     }
 
     /** Returns whether this is token authentication: a password without a name. It excludes all other users. */
-    public boolean token() {
+    public boolean isToken() {
         return user == null && nkey == null && password != null;
     }
 }

@@ -11,7 +11,7 @@ public final class Sha256 {
 
     private Sha256() {}
 
-    public static MessageDigest begin() {
+    public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -25,13 +25,13 @@ public final class Sha256 {
     }
 
     /** Completes the digest and returns it as {@code sha256:} and hexadecimal digits. */
-    public static String named(MessageDigest digest) {
+    public static String prefixedHex(MessageDigest digest) {
         return PREFIX + hex(digest);
     }
 
     /** The digest of a text in UTF-8. */
     public static byte[] bytes(String text) {
-        return begin().digest(text.getBytes(StandardCharsets.UTF_8));
+        return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The digest of a text in UTF-8, in hexadecimal digits. */
@@ -40,7 +40,7 @@ public final class Sha256 {
     }
 
     /** The digest of a text in UTF-8, as {@code sha256:} and its hexadecimal digits. */
-    public static String named(String text) {
+    public static String prefixedHex(String text) {
         return PREFIX + hex(text);
     }
 }

@@ -14,21 +14,21 @@ public final class JsonText {
     private JsonText() {}
 
     /** Parses JSON; an empty text gives a missing node. */
-    public static JsonNode read(String text) throws JsonProcessingException {
+    public static JsonNode parse(String text) throws JsonProcessingException {
         return MAPPER.readTree(text);
     }
 
     /** Parses what another program wrote; a text that is not JSON gives a missing node. */
-    public static JsonNode tree(String text) {
+    public static JsonNode parseOrMissing(String text) {
         try {
-            return read(text);
+            return parse(text);
         } catch (JsonProcessingException e) {
             return MissingNode.getInstance();
         }
     }
 
     /** Escapes a text for use between the double quotes of a JSON string. */
-    public static String escaped(String text) {
+    public static String escape(String text) {
         return new String(JsonStringEncoder.getInstance().quoteAsString(text));
     }
 
@@ -38,7 +38,7 @@ public final class JsonText {
     }
 
     /** Formats a tree on one line. */
-    public static String line(JsonNode tree) {
+    public static String toLine(JsonNode tree) {
         try {
             return MAPPER.writeValueAsString(tree);
         } catch (JsonProcessingException e) {
@@ -47,7 +47,7 @@ public final class JsonText {
     }
 
     /** Also escapes the characters that Go's encoder escapes, which nats-server and the nats CLI use. */
-    public static String inGo(String json) {
+    public static String escapeLikeGo(String json) {
         return json.replace("<", "\\u003c")
                 .replace(">", "\\u003e")
                 .replace("&", "\\u0026")

@@ -1,6 +1,6 @@
 package io.stretchc.platform.process;
 
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /**
@@ -18,18 +18,18 @@ public record ProcessResult(Ending ending, int exitCode, String out, String err)
     }
 
     /** Returns whether the program exited with code 0. */
-    public boolean ok() {
+    public boolean isSuccess() {
         return ending == Ending.EXITED && exitCode == 0;
     }
 
     /** Describes a failure, as a clause for use in a message. */
-    public String reason() {
+    public String failureReason() {
         return switch (ending) {
-            case NOT_STARTED -> "it cannot be started: " + Messages.sentence(err);
+            case NOT_STARTED -> "it cannot be started: " + Messages.sanitizeSentence(err);
             case TIMED_OUT -> "it did not end within the time limit";
             case EXITED -> {
                 String line = errorLine();
-                yield line.isEmpty() ? "it ended with exit status " + exitCode : Messages.sentence(line);
+                yield line.isEmpty() ? "it ended with exit status " + exitCode : Messages.sanitizeSentence(line);
             }
         };
     }

@@ -1,7 +1,7 @@
 package io.stretchc.platform.process;
 
 import io.stretchc.platform.process.ProcessResult.Ending;
-import io.stretchc.platform.system.OnExit;
+import io.stretchc.platform.system.ShutdownHook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public record ProcessRunner(Map<String, String> environment) {
         } catch (IOException e) {
             return new ProcessResult(Ending.NOT_STARTED, -1, "", osError(e));
         }
-        var onExit = new OnExit(() -> kill(process.toHandle()));
+        var onExit = new ShutdownHook(() -> kill(process.toHandle()));
         try {
             process.getOutputStream().close();
             return await(process, timeout);

@@ -21,7 +21,7 @@ public final class AtomicFile {
     private AtomicFile() {}
 
     /** Returns the directory for the temporary file of a target; null if the target is a device or a pipe. */
-    public static @Nullable Path beside(Path target) throws IOException {
+    public static @Nullable Path temporaryDirectoryFor(Path target) throws IOException {
         Path resolved = resolveLinks(target);
         return isDeviceOrPipe(resolved) ? null : resolved.toAbsolutePath().getParent();
     }
@@ -31,7 +31,7 @@ public final class AtomicFile {
      *
      * @param directory null for the system's temporary directory
      */
-    public static Path temporary(@Nullable Path directory, String name) throws IOException {
+    public static Path createTemporary(@Nullable Path directory, String name) throws IOException {
         return directory == null
                 ? Files.createTempFile(name, ".tmp")
                 : Files.createTempFile(directory, "." + name, ".tmp");
@@ -62,7 +62,7 @@ public final class AtomicFile {
 
     /** Replaces the content of a file atomically. The permissions are kept, since a server may run as another user. */
     public static void write(Path target, String text) throws IOException {
-        Path temporary = temporary(target.toAbsolutePath().getParent(), "changed");
+        Path temporary = createTemporary(target.toAbsolutePath().getParent(), "changed");
         try {
             Files.writeString(temporary, text);
             if (Files.exists(target)
@@ -85,7 +85,7 @@ public final class AtomicFile {
     }
 
     /** Syncs the entries of a directory to disk, on systems that support it. */
-    public static void force(@Nullable Path directory) {
+    public static void syncDirectory(@Nullable Path directory) {
         if (directory != null) {
             try (FileChannel handle = FileChannel.open(directory, StandardOpenOption.READ)) {
                 handle.force(true);

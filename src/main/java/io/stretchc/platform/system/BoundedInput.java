@@ -27,7 +27,7 @@ public final class BoundedInput extends FilterInputStream {
     }
 
     /** Returns whether the input is larger than the limit. */
-    public boolean exceeded() {
+    public boolean isExceeded() {
         return remainingBytes.get() < 0;
     }
 

@@ -20,15 +20,17 @@ public final class Directories {
      * @param xdgVariable the XDG variable for the base directory that all programs share
      * @param defaultBelowHome the default base directory, relative to {@code HOME}
      */
-    public static Optional<Path> named(
+    public static Optional<Path> findOwn(
             Map<String, String> environment, String overrideVariable, String xdgVariable, String defaultBelowHome) {
         return readPath(environment, overrideVariable)
                 .map(Path::toAbsolutePath)
-                .or(() -> of(environment, xdgVariable, defaultBelowHome).map(d -> d.resolve("stretchc")));
+                .or(() ->
+                        findXdgBase(environment, xdgVariable, defaultBelowHome).map(d -> d.resolve("stretchc")));
     }
 
     /** Finds the XDG base directory that all programs share. */
-    public static Optional<Path> of(Map<String, String> environment, String xdgVariable, String defaultBelowHome) {
+    public static Optional<Path> findXdgBase(
+            Map<String, String> environment, String xdgVariable, String defaultBelowHome) {
         return readPath(environment, xdgVariable)
                 .filter(Path::isAbsolute) // the specification says to ignore others
                 .or(() -> readPath(environment, "HOME")

@@ -14,7 +14,7 @@ public final class FileHash {
 
     /** The digest of the content, in hexadecimal digits. */
     public static String of(Path file) throws IOException {
-        MessageDigest digest = Sha256.begin();
+        MessageDigest digest = Sha256.newDigest();
         try (var sink = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             Files.copy(file, sink);
         }

@@ -20,8 +20,8 @@ public final class InputFile {
     private InputFile() {}
 
     /** A file cannot be read. The message is a clause that follows "cannot be read: ". */
-    public static sealed class Unreadable extends IOException {
-        private Unreadable(String reason) {
+    public static sealed class UnreadableException extends IOException {
+        private UnreadableException(String reason) {
             super(reason);
         }
 
@@ -30,27 +30,27 @@ public final class InputFile {
             return this instanceof MissingFileException;
         }
 
-        public String why() {
+        public String reason() {
             return String.valueOf(getMessage());
         }
     }
 
-    private static final class MissingFileException extends Unreadable {
+    private static final class MissingFileException extends UnreadableException {
         MissingFileException() {
             super("there is no such file");
         }
     }
 
-    public static InputStream open(String name) throws Unreadable {
+    public static InputStream open(String name) throws UnreadableException {
         return open(path(name));
     }
 
-    public static InputStream open(Path file) throws Unreadable {
+    public static InputStream open(Path file) throws UnreadableException {
         check(file);
         try {
             return Files.newInputStream(file);
         } catch (IOException e) {
-            throw new Unreadable("it cannot be opened; check its permissions");
+            throw new UnreadableException("it cannot be opened; check its permissions");
         }
     }
 
@@ -59,32 +59,32 @@ public final class InputFile {
      *
      * @param maxBytes in bytes; a multiple of one megabyte
      */
-    public static byte[] read(Path file, int maxBytes) throws Unreadable {
+    public static byte[] read(Path file, int maxBytes) throws UnreadableException {
         try (InputStream in = open(file)) {
             byte[] bytes = in.readNBytes(maxBytes + 1);
             if (bytes.length > maxBytes) {
-                throw new Unreadable("it is larger than " + (maxBytes >> 20) + " MB");
+                throw new UnreadableException("it is larger than " + (maxBytes >> 20) + " MB");
             }
             return bytes;
-        } catch (Unreadable e) {
+        } catch (UnreadableException e) {
             throw e;
         } catch (IOException e) {
-            throw new Unreadable("it cannot be read to its end; check the disk");
+            throw new UnreadableException("it cannot be read to its end; check the disk");
         }
     }
 
-    public static Path path(String name) throws Unreadable {
+    public static Path path(String name) throws UnreadableException {
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw new Unreadable("the name is not a path");
+            throw new UnreadableException("the name is not a path");
         }
     }
 
     /** Checks that this is a file or a pipe. */
-    public static void check(Path file) throws Unreadable {
+    public static void check(Path file) throws UnreadableException {
         if (Files.isDirectory(file)) {
-            throw new Unreadable("it is a directory");
+            throw new UnreadableException("it is a directory");
         }
         try {
             boolean hasUnixModes =
@@ -93,14 +93,14 @@ public final class InputFile {
                     ? mode & FORMAT_BITS
                     : 0;
             if (fileType == CHARACTER_DEVICE || fileType == BLOCK_DEVICE) {
-                throw new Unreadable("it is a device, not a file");
+                throw new UnreadableException("it is a device, not a file");
             }
         } catch (NoSuchFileException e) {
             throw new MissingFileException();
-        } catch (Unreadable e) {
+        } catch (UnreadableException e) {
             throw e;
         } catch (IOException e) {
-            throw new Unreadable("it cannot be opened; check its permissions");
+            throw new UnreadableException("it cannot be opened; check its permissions");
         }
     }
 
@@ -108,13 +108,13 @@ public final class InputFile {
      * Checks that this is a regular file. For directories that others have filled, where links and pipes are not
      * trusted.
      */
-    public static void checkOwn(Path file) throws Unreadable {
+    public static void checkRegularFile(Path file) throws UnreadableException {
         if (Files.isSymbolicLink(file)) {
-            throw new Unreadable("it is a link");
+            throw new UnreadableException("it is a link");
         }
         check(file);
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Unreadable("it is a pipe, not a file");
+            throw new UnreadableException("it is a pipe, not a file");
         }
     }
 }

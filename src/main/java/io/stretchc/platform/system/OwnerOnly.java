@@ -29,7 +29,7 @@ public final class OwnerOnly {
     }
 
     /** Opens or creates a file, and locks it until it is closed; empty if someone else holds the lock. */
-    public static Optional<FileChannel> locked(Path file) throws IOException {
+    public static Optional<FileChannel> tryLock(Path file) throws IOException {
         FileChannel channel = FileChannel.open(
                 file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE), file());
         try {

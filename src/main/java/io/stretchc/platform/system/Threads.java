@@ -32,14 +32,14 @@ public final class Threads {
      * @param exceptionType the exception that a task may throw
      * @param interrupted creates the exception for an interruption
      */
-    public static <T, E extends Exception> List<T> together(
+    public static <T, E extends Exception> List<T> runAll(
             String name, int maxConcurrent, List<Callable<T>> tasks, Class<E> exceptionType, Supplier<E> interrupted)
             throws E {
         ExecutorService threads = pool(name, Math.max(1, maxConcurrent));
         try {
             var results = new ArrayList<T>();
             for (Future<T> future : tasks.stream().map(threads::submit).toList()) {
-                results.add(result(future, exceptionType, interrupted));
+                results.add(await(future, exceptionType, interrupted));
             }
             return results;
         } finally {
@@ -53,12 +53,12 @@ public final class Threads {
      * @param exceptionType the exception that the task may throw; any other is a bug
      * @param interrupted creates the exception for an interruption
      */
-    public static <T, E extends Exception> T result(Future<T> work, Class<E> exceptionType, Supplier<E> interrupted)
+    public static <T, E extends Exception> T await(Future<T> work, Class<E> exceptionType, Supplier<E> interrupted)
             throws E {
         try {
             return work.get();
         } catch (InterruptedException e) {
-            throw interrupted(interrupted.get());
+            throw restoreInterrupt(interrupted.get());
         } catch (ExecutionException e) {
             if (exceptionType.isInstance(e.getCause())) {
                 throw exceptionType.cast(e.getCause());
@@ -68,18 +68,18 @@ public final class Threads {
     }
 
     /** Waits for the result of a task that throws only unchecked exceptions. */
-    public static <T> T result(Future<T> work) {
-        return result(work, RuntimeException.class, () -> new IllegalStateException("interrupted"));
+    public static <T> T await(Future<T> work) {
+        return await(work, RuntimeException.class, () -> new IllegalStateException("interrupted"));
     }
 
     /** Restores the thread's interrupt flag, and returns the exception for the caller to throw. */
-    public static <E extends Exception> E interrupted(E exception) {
+    public static <E extends Exception> E restoreInterrupt(E exception) {
         Thread.currentThread().interrupt();
         return exception;
     }
 
     /** Creates a pool for scheduled tasks. */
-    public static ScheduledExecutorService timers(String name, int size) {
+    public static ScheduledExecutorService scheduledPool(String name, int size) {
         return Executors.newScheduledThreadPool(size, work -> daemon(name, work));
     }
 

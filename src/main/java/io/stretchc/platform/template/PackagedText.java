@@ -11,7 +11,7 @@ public final class PackagedText {
     private PackagedText() {}
 
     /** Reads a resource by its path below {@code io/stretchc}. */
-    public static String of(String name) {
+    public static String read(String name) {
         try (InputStream in = PackagedText.class.getResourceAsStream("/io/stretchc/" + name)) {
             if (in == null) {
                 throw new IllegalStateException("the packaged file " + name + " is missing");
@@ -23,7 +23,10 @@ public final class PackagedText {
     }
 
     /** Reads a table without its comments and empty lines. */
-    public static String table(String name) {
-        return of(name).lines().filter(l -> !l.isEmpty() && !l.startsWith("#")).collect(Collectors.joining("\n"));
+    public static String readTable(String name) {
+        return read(name)
+                .lines()
+                .filter(l -> !l.isEmpty() && !l.startsWith("#"))
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -44,7 +44,7 @@ public final class JournalCodec {
         record Good(List<Entry> entries, long bytes, String last) implements Reading {}
 
         /** A file that is not a usable journal. Reason and remedy are complete sentences. */
-        record Bad(String reason, String wayOut) implements Reading {}
+        record Bad(String reason, String remedy) implements Reading {}
     }
 
     /**
@@ -61,7 +61,7 @@ public final class JournalCodec {
             fields.put("format", FORMAT);
         }
         fields.setAll(stored);
-        String lineStart = JsonText.line(fields);
+        String lineStart = JsonText.toLine(fields);
         lineStart = lineStart.substring(0, lineStart.length() - 1);
         return lineStart + CHECKSUM_KEY + checksum(previousLine, lineStart) + "\"}\n";
     }

@@ -81,10 +81,10 @@ public final class PlanCodec {
 
     /** Writes the content as UTF-8, and returns the id, which covers it. */
     public static String content(Plan plan, OutputStream out) {
-        MessageDigest digest = Sha256.begin();
+        MessageDigest digest = Sha256.newDigest();
         try {
             CanonicalYaml.write(MAPPER.toTokens(plan), new DigestOutputStream(out, digest));
-            return Sha256.named(digest);
+            return Sha256.prefixedHex(digest);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -123,7 +123,7 @@ public final class PlanCodec {
                 in, limit - 1L, () -> new FormatException("it is larger than " + limit / (1024 * 1024) + " MB"));
         var reader = new LineReader(bounded);
         var lines = new ArrayList<String>();
-        MessageDigest bodyDigest = Sha256.begin();
+        MessageDigest bodyDigest = Sha256.newDigest();
         int format = FORMAT;
         try {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
@@ -144,7 +144,7 @@ public final class PlanCodec {
             }
         } catch (FormatException e) {
             return bad(
-                    bounded.exceeded()
+                    bounded.isExceeded()
                             ? String.valueOf(e.getMessage())
                             : "line " + (lines.size() + 1) + " cannot be read: " + e.getMessage());
         }
@@ -153,7 +153,7 @@ public final class PlanCodec {
             OlderPlans.migrate(format, tree);
             Plan plan = MAPPER.read(tree, Plan.class);
             validateSteps(plan);
-            String id = Sha256.named(bodyDigest);
+            String id = Sha256.prefixedHex(bodyDigest);
             boolean contentMatches = format == FORMAT ? id.equals(id(plan)) : hasSameContent(tree, plan);
             if (reader.isTruncated() || !contentMatches || !header(format, id).equals(headerOf(lines))) {
                 return bad("it was changed after it was made: the id no longer matches its content");
@@ -176,7 +176,7 @@ public final class PlanCodec {
                 throw new FormatException("two steps have the same id");
             }
             for (String command : step.byHand().commands()) {
-                if (ShellWord.words(command)
+                if (ShellWord.splitLine(command)
                         .filter(w -> w.get(0).equals("nats"))
                         .isEmpty()) {
                     throw new FormatException(

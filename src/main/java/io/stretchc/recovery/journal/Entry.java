@@ -3,7 +3,7 @@ package io.stretchc.recovery.journal;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
@@ -35,13 +35,19 @@ public sealed interface Entry {
     record Opened(
             @JsonProperty("at") Instant at,
 
-            @JsonProperty("plan") @Key(pattern = "sha256:[0-9a-f]{64}")
+            @JsonProperty("plan") @Stored(pattern = "sha256:[0-9a-f]{64}")
             String plan,
 
-            @JsonProperty("cluster") @Key(mayBeEmpty = true) String cluster,
+            @JsonProperty("cluster") @Stored(mayBeEmpty = true)
+            String cluster,
+
             @JsonProperty("scenario") String scenario,
-            @JsonProperty("subject") @Key(mayBeEmpty = true) String subject,
-            @JsonProperty("steps") @Key(mayBeEmpty = true) int steps)
+
+            @JsonProperty("subject") @Stored(mayBeEmpty = true)
+            String subject,
+
+            @JsonProperty("steps") @Stored(mayBeEmpty = true)
+            int steps)
             implements Entry {}
 
     /** A run of {@code apply} begins; {@code run} is its name within this journal. */
@@ -49,7 +55,7 @@ public sealed interface Entry {
     record Run(
             @JsonProperty("at") Instant at,
             @JsonProperty("run") String run,
-            @JsonProperty("by") @Key(mayBeEmpty = true) String by)
+            @JsonProperty("by") @Stored(mayBeEmpty = true) String by)
             implements Entry {}
 
     /** The plan was approved: by its id, at a terminal, or, if no step is irreversible, by {@code --yes}. */
@@ -57,10 +63,10 @@ public sealed interface Entry {
     record Approved(
             @JsonProperty("at") Instant at,
 
-            @JsonProperty("how") @Key(pattern = "(id|yes|terminal)")
+            @JsonProperty("how") @Stored(pattern = "(id|yes|terminal)")
             String how,
 
-            @JsonProperty("by") @Key(mayBeEmpty = true) String by)
+            @JsonProperty("by") @Stored(mayBeEmpty = true) String by)
             implements Entry {}
 
     /** The operator confirms that a site is lost. */
@@ -68,8 +74,11 @@ public sealed interface Entry {
     record Attested(
             @JsonProperty("at") Instant at,
             @JsonProperty("site") SiteName site,
-            @JsonProperty("reason") @Key(mayBeEmpty = true) String reason,
-            @JsonProperty("by") @Key(mayBeEmpty = true) String by)
+
+            @JsonProperty("reason") @Stored(mayBeEmpty = true)
+            String reason,
+
+            @JsonProperty("by") @Stored(mayBeEmpty = true) String by)
             implements Entry {}
 
     /** A step begins. */
@@ -83,7 +92,9 @@ public sealed interface Entry {
     record Call(
             @JsonProperty("at") Instant at,
             @JsonProperty("step") StepId step,
-            @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
+
+            @JsonProperty("detail") @Stored(mayBeEmpty = true)
+            String detail)
             implements Entry {}
 
     /** The result of a step's call. It is informational: only the observed postconditions complete a step. */
@@ -91,7 +102,9 @@ public sealed interface Entry {
     record Reply(
             @JsonProperty("at") Instant at,
             @JsonProperty("step") StepId step,
-            @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
+
+            @JsonProperty("detail") @Stored(mayBeEmpty = true)
+            String detail)
             implements Entry {}
 
     /** A repair is about to make a call on behalf of a step. This does not count as a {@link Call} of that step. */
@@ -100,7 +113,9 @@ public sealed interface Entry {
             @JsonProperty("at") Instant at,
             @JsonProperty("step") StepId step,
             @JsonProperty("repair") RepairKind repair,
-            @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
+
+            @JsonProperty("detail") @Stored(mayBeEmpty = true)
+            String detail)
             implements Entry {}
 
     /** The result of a repair's call. Like {@link Reply}, it is informational. */
@@ -109,7 +124,9 @@ public sealed interface Entry {
             @JsonProperty("at") Instant at,
             @JsonProperty("step") StepId step,
             @JsonProperty("repair") RepairKind repair,
-            @JsonProperty("detail") @Key(mayBeEmpty = true) String detail)
+
+            @JsonProperty("detail") @Stored(mayBeEmpty = true)
+            String detail)
             implements Entry {}
 
     /** The first chunk of a backup is about to be sent. From here on, the stream may hold a part of the backup. */
@@ -153,10 +170,10 @@ public sealed interface Entry {
     record Note(
             @JsonProperty("at") Instant at,
 
-            @JsonProperty("step") @Key(optional = true) @Nullable
+            @JsonProperty("step") @Stored(optional = true) @Nullable
             StepId step,
 
-            @JsonProperty("text") @Key(mayBeEmpty = true) String text)
+            @JsonProperty("text") @Stored(mayBeEmpty = true) String text)
             implements Entry {}
 
     /** The run ended before the plan did. */
@@ -164,11 +181,13 @@ public sealed interface Entry {
     record Stopped(
             @JsonProperty("at") Instant at,
 
-            @JsonProperty("step") @Key(optional = true) @Nullable
+            @JsonProperty("step") @Stored(optional = true) @Nullable
             StepId step,
 
-            @JsonProperty("reason") @Key(mayBeEmpty = true) String reason,
-            @JsonProperty("exit") @Key(mayBeEmpty = true) int exit)
+            @JsonProperty("reason") @Stored(mayBeEmpty = true)
+            String reason,
+
+            @JsonProperty("exit") @Stored(mayBeEmpty = true) int exit)
             implements Entry {}
 
     /**
@@ -183,7 +202,9 @@ public sealed interface Entry {
             @JsonProperty("at") Instant at,
             @JsonProperty("ms") long millis,
             @JsonProperty("addedMs") long addedMillis,
-            @JsonProperty("broken") @Key(mayBeEmpty = true) List<String> broken)
+
+            @JsonProperty("broken") @Stored(mayBeEmpty = true)
+            List<String> broken)
             implements Entry {}
 
     /** How a step was completed. */

@@ -6,17 +6,17 @@ import java.util.List;
 /**
  * An entry of the loss report: consumers of one stream whose position is at risk.
  *
- * @param why the explanation, in sentences
+ * @param reason the explanation, in sentences
  */
 public record ConsumerLoss(
         @JsonProperty("account") String account,
         @JsonProperty("stream") String stream,
         @JsonProperty("consumers") List<String> consumers,
-        @JsonProperty("fate") Fate fate,
-        @JsonProperty("why") String why) {
+        @JsonProperty("fate") Outcome outcome,
+        @JsonProperty("why") String reason) {
 
     /** What happens to a consumer's position. */
-    public enum Fate {
+    public enum Outcome {
         /** The consumer is reset to its deliver policy, so acknowledged messages may be delivered again. */
         @JsonProperty("lost")
         LOST,

@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
@@ -15,29 +15,32 @@ import org.jspecify.annotations.Nullable;
  * @param survivors the reachable servers that hold a replica
  * @param messages the number of messages in the best surviving replica
  * @param lastSequence the last sequence of that replica; messages acknowledged after it may be lost
- * @param why the explanation, in sentences
+ * @param reason the explanation, in sentences
  * @param backup the backup from which the plan restores the stream; null if there is none
  * @param deleted the messages that a change of settings deletes; null for every other entry
  */
 public record LossEntry(
         @JsonProperty("account") String account,
         @JsonProperty("stream") String stream,
-        @JsonProperty("fate") Fate fate,
-        @JsonProperty("survivors") @Key(mayBeEmpty = true) List<ServerName> survivors,
+        @JsonProperty("fate") Impact impact,
+
+        @JsonProperty("survivors") @Stored(mayBeEmpty = true)
+        List<ServerName> survivors,
+
         @JsonProperty("messages") long messages,
         @JsonProperty("last_sequence") long lastSequence,
-        @JsonProperty("why") @Key(mayBeEmpty = true) String why,
+        @JsonProperty("why") @Stored(mayBeEmpty = true) String reason,
 
-        @JsonProperty("backup") @Key(optional = true) @Nullable
+        @JsonProperty("backup") @Stored(optional = true) @Nullable
         Backup backup,
 
-        @JsonProperty("deleted") @Key(optional = true) @Nullable
+        @JsonProperty("deleted") @Stored(optional = true) @Nullable
         Deletion deleted) {
     /** An entry for a stream of which the plan itself deletes no message. */
     public LossEntry(
             String account,
             String stream,
-            Fate fate,
+            Impact fate,
             List<ServerName> survivors,
             long messages,
             long lastSequence,
@@ -57,7 +60,7 @@ public record LossEntry(
 
     /** Creates the entry for a stream of which no reachable server has a replica. */
     public static LossEntry withoutSurvivor(StreamId stream, int replicas, String why) {
-        return new LossEntry(stream.account(), stream.name(), Fate.of(0, replicas), List.of(), 0, 0, why, null);
+        return new LossEntry(stream.account(), stream.name(), Impact.of(0, replicas), List.of(), 0, 0, why, null);
     }
 
     public StreamId id() {
@@ -70,16 +73,16 @@ public record LossEntry(
 
     /** Returns this entry for the case that the plan restores the stream from a backup. */
     public LossEntry restoredFrom(Backup found) {
-        String back = "No copy is left. It comes back from " + found.sentence();
+        String back = "No copy is left. It comes back from " + found.describe();
         return with(back + "; what was acknowledged after that is lost.", found);
     }
 
     private LossEntry with(String reason, @Nullable Backup from) {
-        return new LossEntry(account, stream, fate, survivors, messages, lastSequence, reason, from, deleted);
+        return new LossEntry(account, stream, impact, survivors, messages, lastSequence, reason, from, deleted);
     }
 
     /** The impact on a stream's data. */
-    public enum Fate {
+    public enum Impact {
         /** A majority of the replicas survives, so no acknowledged message is lost. */
         @JsonProperty("majority_alive")
         MAJORITY_ALIVE,
@@ -109,7 +112,7 @@ public record LossEntry(
         MESSAGES_DELETED;
 
         /** Classifies a stream by the number of its surviving replicas and the size of its Raft group. */
-        public static Fate of(int survivingReplicas, int groupSize) {
+        public static Impact of(int survivingReplicas, int groupSize) {
             if (groupSize == 1) {
                 return survivingReplicas > 0 ? SINGLE_ALIVE : SINGLE_LOST;
             }
@@ -123,17 +126,17 @@ public record LossEntry(
         }
 
         /** Returns whether every acknowledged message is left. */
-        public boolean whole() {
-            return this == MAJORITY_ALIVE || this == SINGLE_ALIVE || weaker();
+        public boolean keepsAllMessages() {
+            return this == MAJORITY_ALIVE || this == SINGLE_ALIVE || isReducedRedundancy();
         }
 
         /** Returns whether no data is lost, but the stream tolerates fewer failures than before. */
-        public boolean weaker() {
+        public boolean isReducedRedundancy() {
             return this == FEWER_SITES || this == FEWER_REPLICAS;
         }
 
         /** Returns whether no replica survives. */
-        public boolean gone() {
+        public boolean hasNoSurvivor() {
             return this == NONE_ALIVE || this == SINGLE_LOST;
         }
     }

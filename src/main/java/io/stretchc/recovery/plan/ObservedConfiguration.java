@@ -3,9 +3,9 @@ package io.stretchc.recovery.plan;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,20 +19,24 @@ import java.util.Objects;
  */
 public record ObservedConfiguration(
         @JsonProperty("server") ServerName server,
-        @JsonProperty("digest") @Key(optional = true) String digest,
-        @JsonProperty("changes") @Key(optional = true) List<ReportedChange> changes) {
+        @JsonProperty("digest") @Stored(optional = true) String digest,
+        @JsonProperty("changes") @Stored(optional = true) List<ReportedChange> changes) {
 
     /** A reported setting with its old and new value. A value is empty if the setting is absent or a block. */
     public record ReportedChange(
             @JsonProperty("setting") String setting,
-            @JsonProperty("before") @Key(mayBeEmpty = true) String before,
-            @JsonProperty("after") @Key(mayBeEmpty = true) String after) {
+
+            @JsonProperty("before") @Stored(mayBeEmpty = true)
+            String before,
+
+            @JsonProperty("after") @Stored(mayBeEmpty = true)
+            String after) {
         /** The change with its values as a topology has them, and without secrets. */
         public static ReportedChange of(SettingChange change) {
             return new ReportedChange(
                     change.name(),
-                    Messages.sentence(change.written(change.before())),
-                    Messages.sentence(change.written(change.after())));
+                    Messages.sanitizeSentence(change.formatValue(change.before())),
+                    Messages.sanitizeSentence(change.formatValue(change.after())));
         }
     }
 
@@ -45,15 +49,15 @@ public record ObservedConfiguration(
                         .add(configuration.server())));
         var text = new StringBuilder();
         servers.forEach((change, names) -> text.append(' ')
-                .append(Messages.text(
+                .append(Messages.format(
                         "`%s`: %s → %s on %s.",
-                        change.setting(), shown(change.before()), shown(change.after()), names)));
+                        change.setting(), formatValue(change.before()), formatValue(change.after()), names)));
         return text.toString();
     }
 
     /** A value in a sentence. */
-    public static String shown(String value) {
-        return value.isEmpty() ? "(not set)" : Messages.of(value);
+    public static String formatValue(String value) {
+        return value.isEmpty() ? "(not set)" : Messages.quote(value);
     }
 
     public static ObservedConfiguration of(ServerState server, List<SettingChange> changes) {

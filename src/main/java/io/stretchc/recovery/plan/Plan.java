@@ -3,12 +3,12 @@ package io.stretchc.recovery.plan;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +30,13 @@ public record Plan(
         @JsonProperty("cluster") String cluster,
         @JsonProperty("version") ServerVersion version,
         @JsonProperty("topology") Source topology,
-        @JsonProperty("snapshot") @Key(mayBeEmpty = true) String snapshot,
+        @JsonProperty("snapshot") @Stored(mayBeEmpty = true) String snapshot,
         @JsonProperty("strategy") Strategy strategy,
-        @JsonProperty("losses") @Key(mayBeEmpty = true) List<LossEntry> losses,
-        @JsonProperty("consumers") @Key(optional = true) List<ConsumerLoss> consumers,
+        @JsonProperty("losses") @Stored(mayBeEmpty = true) List<LossEntry> losses,
+        @JsonProperty("consumers") @Stored(optional = true) List<ConsumerLoss> consumers,
         @JsonProperty("point_of_no_return") @Nullable StepId pointOfNoReturn,
-        @JsonProperty("warnings") @Key(mayBeEmpty = true) List<String> warnings,
-        @JsonProperty("steps") @Key(mayBeEmpty = true) List<Step> steps) {
+        @JsonProperty("warnings") @Stored(mayBeEmpty = true) List<String> warnings,
+        @JsonProperty("steps") @Stored(mayBeEmpty = true) List<Step> steps) {
     private static final int SHORT_ID_LENGTH = 12;
 
     /**
@@ -48,7 +48,7 @@ public record Plan(
         return new Plan(
                 new Scenario.Converge(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 input.topology().backbone().name(),
-                input.snapshot().release().orElseGet(KnownReleases::newest),
+                input.snapshot().release().orElseGet(KnownVersions::newest),
                 input.source(),
                 input.fingerprint(),
                 new Strategy(null, reason),
@@ -83,7 +83,7 @@ public record Plan(
     /** Returns the sites whose loss the operator must confirm. */
     public List<SiteName> attested() {
         return steps.stream()
-                .filter(s -> s.action().evidence() == Action.Evidence.WORD)
+                .filter(s -> s.action().completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION)
                 .flatMap(s -> Stream.ofNullable(s.action().site()))
                 .distinct()
                 .toList();
@@ -97,5 +97,5 @@ public record Plan(
      */
     public record Source(
             @JsonProperty("file") String file,
-            @JsonProperty("hash") @Key(mayBeEmpty = true) String hash) {}
+            @JsonProperty("hash") @Stored(mayBeEmpty = true) String hash) {}
 }

@@ -54,7 +54,7 @@ public record PlanInput(
         List<ServerModel> standbys = snapshot.release()
                 .map(version -> new DerivedStandbys(topology, version).forLossOf(together))
                 .orElse(List.of());
-        return with(FailureScope.withUndeclared(topology.withStandbys(standbys), together));
+        return with(FailureScope.regroup(topology.withStandbys(standbys), together));
     }
 
     /**
@@ -69,7 +69,7 @@ public record PlanInput(
         List<ServerModel> unseen = declared.stream()
                 .filter(v -> !Objects.equals(v.site(), lost))
                 .filter(v -> snapshot.server(v.name()).isEmpty()
-                        && snapshot.streams().stream().noneMatch(s -> s.on(v.name())))
+                        && snapshot.streams().stream().noneMatch(s -> s.hasMember(v.name())))
                 .toList();
         List<ServerModel> others =
                 declared.stream().filter(server -> !unseen.contains(server)).toList();

@@ -2,11 +2,14 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.PlanPreconditions.Purpose;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.change.ConvergePlanner;
+import io.stretchc.recovery.plan.context.PlanPreconditions;
+import io.stretchc.recovery.plan.context.PlanPreconditions.Purpose;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.Readmission;
 import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.failback.HomePlanner;
 import io.stretchc.recovery.plan.failback.ReadmitPlanner;
 import io.stretchc.recovery.plan.failback.RestorePlanner;
@@ -122,7 +125,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         if (!(purge instanceof PlanResult.Refused) || deadMembers.isEmpty()) {
             return purge;
         }
-        SiteName lostServers = FailureScope.named(deadMembers);
+        SiteName lostServers = FailureScope.encode(deadMembers);
         PlanResult recovery = plan(input.about(lostServers), new Scenario.Recover(lostServers));
         return recovery instanceof PlanResult.Planned ? recovery : purge;
     }

@@ -2,8 +2,8 @@ package io.stretchc.recovery.plan;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A reason why there is no plan. Programs act on the reason and the servers; the texts are for display.
  *
- * @param sentence the problem, with its names and numbers
- * @param wayOut the remedy; empty if the description of the problem contains it
+ * @param problem the problem, with its names and numbers
+ * @param remedy the remedy; empty if the description of the problem contains it
  * @param serversWithoutStandIn the lost servers for which the topology must declare stand-ins before there can be a
  *     plan; empty if the refusal is about something else
  */
-public record Refusal(Reason reason, String sentence, String wayOut, List<ServerName> serversWithoutStandIn) {
+public record Refusal(Reason reason, String problem, String remedy, List<ServerName> serversWithoutStandIn) {
     private static final Pattern COMMAND = Pattern.compile("`(stretchc (?:plan|status)(?: [^`]*)?)`");
 
     public Refusal(Reason reason, String sentence, String wayOut) {
@@ -25,18 +25,18 @@ public record Refusal(Reason reason, String sentence, String wayOut, List<Server
     }
 
     /**
-     * Creates a refusal from a template, which is filled in by {@link Messages#text}.
+     * Creates a refusal from a template, which is filled in by {@link Messages#format}.
      *
      * @param text the problem, then an empty line, then the remedy
      */
     @FormatMethod
     public static Refusal of(Reason reason, @FormatString String text, @Nullable Object... values) {
-        String[] parts = Messages.text(text, values).split("\n\n", 2);
+        String[] parts = Messages.format(text, values).split("\n\n", 2);
         return new Refusal(reason, parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
     public Refusal withServersWithoutStandIn(List<ServerName> servers) {
-        return new Refusal(reason, sentence, wayOut, servers);
+        return new Refusal(reason, problem, remedy, servers);
     }
 
     /**
@@ -44,10 +44,10 @@ public record Refusal(Reason reason, String sentence, String wayOut, List<Server
      *
      * @param arguments what every command for this cluster ends with: the topology file and the connection options
      */
-    public Refusal typed(String arguments) {
-        String completed = COMMAND.matcher(wayOut)
+    public Refusal withCommandArguments(String arguments) {
+        String completed = COMMAND.matcher(remedy)
                 .replaceAll(match -> Matcher.quoteReplacement("`" + appendOnce(match.group(1), " " + arguments) + "`"));
-        return new Refusal(reason, sentence, completed, serversWithoutStandIn);
+        return new Refusal(reason, problem, completed, serversWithoutStandIn);
     }
 
     private static String appendOnce(String command, String suffix) {

@@ -3,13 +3,13 @@ package io.stretchc.recovery.plan;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.json.WireNames;
-import io.stretchc.recovery.steps.Listing;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,7 +128,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.text("Recover without %s, which is gone for good", site);
+            return Messages.format("Recover without %s, which is gone for good", site);
         }
 
         @Override
@@ -147,7 +147,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.text("Bridge the absence of %s", site);
+            return Messages.format("Bridge the absence of %s", site);
         }
 
         @Override
@@ -165,7 +165,7 @@ public sealed interface Scenario {
     record Restore(
             @JsonProperty("site") SiteName site,
 
-            @JsonProperty("same_names") @Key(optional = true)
+            @JsonProperty("same_names") @Stored(optional = true)
             boolean sameNames) implements Scenario {
         /** A restore under new names. */
         public Restore(SiteName site) {
@@ -207,7 +207,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.text("Bring %s back with its data", site);
+            return Messages.format("Bring %s back with its data", site);
         }
 
         @Override
@@ -232,7 +232,8 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return "Readmit " + Listing.all(servers) + (keepStores ? " with their old stores" : " with empty stores");
+            return "Readmit " + NameLists.joinAll(servers)
+                    + (keepStores ? " with their old stores" : " with empty stores");
         }
 
         @Override
@@ -251,7 +252,7 @@ public sealed interface Scenario {
     record Replace(
             @JsonProperty("server") ServerName server,
 
-            @JsonProperty("by") @Key(optional = true) @Nullable
+            @JsonProperty("by") @Stored(optional = true) @Nullable
             ServerName by)
             implements Scenario {
         @Override
@@ -287,7 +288,7 @@ public sealed interface Scenario {
      */
     @JsonTypeName("purge")
     record Purge(
-            @JsonProperty("former") @Key(optional = true) List<Former> former) implements Scenario {
+            @JsonProperty("former") @Stored(optional = true) List<Former> former) implements Scenario {
         /** A purge that only knows the servers of the topology. */
         public Purge() {
             this(List.of());
@@ -312,8 +313,11 @@ public sealed interface Scenario {
      */
     @JsonTypeName("fallback")
     record Fallback(
-            @JsonProperty("streams") @Key(mayBeEmpty = true) List<StreamId> streams,
-            @JsonProperty("undo") boolean undo) implements Scenario {
+            @JsonProperty("streams") @Stored(mayBeEmpty = true)
+            List<StreamId> streams,
+
+            @JsonProperty("undo") boolean undo)
+            implements Scenario {
         @Override
         public List<String> options() {
             var options = new ArrayList<String>(undo ? List.of("--undo") : List.of());
@@ -369,7 +373,7 @@ public sealed interface Scenario {
     @JsonTypeName("upgrade")
     record Upgrade(
             @JsonProperty("to") ServerVersion to,
-            @JsonProperty("direct") @Key(optional = true) boolean direct) implements Scenario {
+            @JsonProperty("direct") @Stored(optional = true) boolean direct) implements Scenario {
         @Override
         public List<String> options() {
             return direct ? List.of("--direct", "--to", to.toString()) : List.of("--to", to.toString());
@@ -377,7 +381,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.text("Upgrade all servers to nats-server %s", to);
+            return Messages.format("Upgrade all servers to nats-server %s", to);
         }
 
         @Override
@@ -400,21 +404,30 @@ public sealed interface Scenario {
      */
     @JsonTypeName("converge")
     record Converge(
-            @JsonProperty("reload") @Key(mayBeEmpty = true) List<ServerName> reload,
-            @JsonProperty("restart") @Key(mayBeEmpty = true) List<ServerName> restart,
-            @JsonProperty("reroute") @Key(optional = true) List<ServerName> reroute,
+            @JsonProperty("reload") @Stored(mayBeEmpty = true)
+            List<ServerName> reload,
 
-            @JsonProperty("only_servers") @Key(optional = true)
+            @JsonProperty("restart") @Stored(mayBeEmpty = true)
+            List<ServerName> restart,
+
+            @JsonProperty("reroute") @Stored(optional = true)
+            List<ServerName> reroute,
+
+            @JsonProperty("only_servers") @Stored(optional = true)
             List<ServerName> onlyServers,
 
-            @JsonProperty("only_streams") @Key(optional = true)
+            @JsonProperty("only_streams") @Stored(optional = true)
             List<StreamId> onlyStreams,
 
-            @JsonProperty("former") @Key(optional = true) List<Former> former,
-            @JsonProperty("settings") @Key(optional = true) List<String> settings,
-            @JsonProperty("observed") @Key(optional = true) List<ObservedConfiguration> observed,
+            @JsonProperty("former") @Stored(optional = true) List<Former> former,
 
-            @JsonProperty("dropped_settings") @Key(optional = true)
+            @JsonProperty("settings") @Stored(optional = true)
+            List<String> settings,
+
+            @JsonProperty("observed") @Stored(optional = true)
+            List<ObservedConfiguration> observed,
+
+            @JsonProperty("dropped_settings") @Stored(optional = true)
             List<DroppedSettings> droppedSettings)
             implements Scenario {
         /** Creates a change that replaces the configurations of its servers without checking what they run. */
@@ -505,7 +518,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.text("Evacuate %s", Listing.all(servers));
+            return Messages.format("Evacuate %s", NameLists.joinAll(servers));
         }
 
         @Override
@@ -525,7 +538,7 @@ public sealed interface Scenario {
             @JsonProperty("site") SiteName site,
             @JsonProperty("host") String host,
 
-            @JsonProperty("store_dir") @Key(mayBeEmpty = true)
+            @JsonProperty("store_dir") @Stored(mayBeEmpty = true)
             String storeDir,
 
             @JsonProperty("configuration") String configuration) {}

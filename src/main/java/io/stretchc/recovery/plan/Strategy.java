@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.release.Technique;
 import org.jspecify.annotations.Nullable;
 
@@ -13,4 +13,4 @@ import org.jspecify.annotations.Nullable;
  */
 public record Strategy(
         @JsonProperty("technique") @Nullable Technique technique,
-        @JsonProperty("reason") @Key(mayBeEmpty = true) String reason) {}
+        @JsonProperty("reason") @Stored(mayBeEmpty = true) String reason) {}

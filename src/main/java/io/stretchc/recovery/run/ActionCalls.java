@@ -10,13 +10,13 @@ import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.JetStreamApi.Response;
 import io.stretchc.recovery.steps.Action;
@@ -26,10 +26,10 @@ import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.RestartServer;
@@ -44,7 +44,7 @@ import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.RecreateStream;
 import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
-import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
@@ -106,7 +106,7 @@ record ActionCalls(
     }
 
     @Override
-    public Optional<Call> takeCensus(TakeCensus action) {
+    public Optional<Call> preflightCheck(PreflightCheck action) {
         return Optional.empty();
     }
 
@@ -142,7 +142,7 @@ record ActionCalls(
 
     @Override
     public Optional<Call> copyStores(CopyStores action) {
-        return Optional.of(driverCalls().copyStores(action.copies()));
+        return Optional.of(driverCalls().copyStores(action.serversToCopy()));
     }
 
     @Override
@@ -210,11 +210,11 @@ record ActionCalls(
         if (error.isPresent()) {
             return JetStreamApi.describe(error.get());
         }
-        JsonNode tree = JsonText.tree(response);
+        JsonNode tree = JsonText.parseOrMissing(response);
         if (tree.isMissingNode()) {
             return "an answer that is not JSON";
         }
-        return Messages.plain(tree.path("server").asText()) + " "
+        return Messages.sanitize(tree.path("server").asText()) + " "
                 + tree.path("prev_quorum").asInt() + "->"
                 + tree.path("new_quorum").asInt();
     }
@@ -236,7 +236,7 @@ record ActionCalls(
 
     @Override
     public Optional<Call> removePeerId(RemovePeerId action) {
-        ObjectNode byId = removalById(action.peer());
+        ObjectNode byId = removalById(action.peerId());
         return Optional.of(
                 new Call(SERVER_REMOVE_SUBJECT + " " + byId, META_CHANGE_RETRY_INTERVAL, () -> sendRemoval(byId)));
     }
@@ -273,14 +273,14 @@ record ActionCalls(
             }
         }
         String subject = "$JS.API.STREAM.PEER.REMOVE." + action.stream().name();
-        String nameOrId = server == null ? action.peer() : server.text();
+        String nameOrId = server == null ? action.peerId() : server.text();
         return Optional.of(new Call(subject + " " + nameOrId, STREAM_CHANGE_RETRY_INTERVAL, () -> {
             String account = action.stream().account();
             Response response = api().request(account, subject, peerPayload(nameOrId));
             boolean isNameUnknown =
                     response.hasError(ErrorCode.PEER_NOT_MEMBER) || response.hasError(ErrorCode.JETSTREAM_NOT_ENABLED);
             if (server != null && isNameUnknown) {
-                response = api().request(account, subject, peerPayload(action.peer()));
+                response = api().request(account, subject, peerPayload(action.peerId()));
             }
             return response.toReply();
         }));
@@ -296,8 +296,8 @@ record ActionCalls(
         return updater()
                 .update(
                         stream,
-                        "placement " + Messages.all(action.tags()),
-                        config -> StreamRequest.placed(config, action.tags(), recordsFormerPlacement(stream)),
+                        "placement " + Messages.quoteAll(action.tags()),
+                        config -> StreamRequest.withPlacement(config, action.tags(), recordsFormerPlacement(stream)),
                         response -> recordMoveResponse(stream, response));
     }
 
@@ -325,12 +325,12 @@ record ActionCalls(
                 .update(
                         action.stream(),
                         "replicas " + action.replicas(),
-                        config -> StreamRequest.scaled(
+                        config -> StreamRequest.withReplicas(
                                 config, action.replicas(), recordsFormerPlacement(action.stream())));
     }
 
     private boolean recordsFormerPlacement(StreamId stream) {
-        return StreamHome.noted(
+        return OriginalPlacement.isRecorded(
                 findDeclared(stream).filter(s -> s.placement() != null).isPresent(), version);
     }
 
@@ -380,7 +380,7 @@ record ActionCalls(
             });
             // Once content was sent, the restore may have succeeded although its last response was lost.
             boolean mayHaveSucceeded = reply.good() || (reply.passing() && sent.get());
-            return new Reply(mayHaveSucceeded, reply.passing(), Messages.sentence(reply.text()));
+            return new Reply(mayHaveSucceeded, reply.passing(), Messages.sanitizeSentence(reply.text()));
         }));
     }
 
@@ -397,7 +397,7 @@ record ActionCalls(
 
     @Override
     public Optional<Call> moveMetaLeader(MoveMetaLeader action) {
-        return Optional.of(leaderCalls().transferMetaLeader(action.preferred()));
+        return Optional.of(leaderCalls().transferMetaLeader(action.preferredLeaders()));
     }
 
     @Override
@@ -405,11 +405,11 @@ record ActionCalls(
         return action.stream()
                 .in(snapshot)
                 .filter(s -> s.now().leader() != null)
-                .map(s -> leaderCalls().transferStreamLeader(s, action.preferred()));
+                .map(s -> leaderCalls().transferStreamLeader(s, action.preferredLeaders()));
     }
 
     @Override
-    public Optional<Call> resumeCopying(ResumeCopying action) {
+    public Optional<Call> resumeSourcing(ResumeSourcing action) {
         return Optional.of(leaderCalls().resumeSourcing(action));
     }
 }

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import io.stretchc.cluster.observe.QueryFault;
@@ -17,8 +17,8 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class ApplySession {
         for (Step step : plan().steps()) {
             StreamId stream = step.action().stream();
             if (stream != null && step.action().is(MOVES_LEADER)) {
-                preferredLeaders.put(stream, step.action().preferred());
+                preferredLeaders.put(stream, step.action().preferredLeaders());
             }
         }
     }
@@ -101,20 +101,20 @@ final class ApplySession {
         var down = new TreeSet<ServerName>();
         var reachable = new TreeSet<ServerName>();
         for (Condition condition : preflight) {
-            down.addAll(condition.silent());
-            reachable.addAll(condition.answering());
+            down.addAll(condition.unreachableServers());
+            reachable.addAll(condition.reachableServers());
         }
         for (Step step : plan().steps()) {
             Action action = step.action();
             if (progress.called(step.id())) {
-                Stream.ofNullable(action.starts()).forEach(down::remove);
-                Stream.ofNullable(action.stops()).forEach(reachable::remove);
+                Stream.ofNullable(action.startedServer()).forEach(down::remove);
+                Stream.ofNullable(action.stoppedServer()).forEach(reachable::remove);
             }
             if (progress.called(step.id()) && !progress.done(step.id())) {
-                Stream.ofNullable(action.restarts()).forEach(reachable::remove);
+                Stream.ofNullable(action.restartedServer()).forEach(reachable::remove);
             }
         }
-        return List.of(new Silent(List.copyOf(down)), new Answering(List.copyOf(reachable)));
+        return List.of(new Unreachable(List.copyOf(down)), new JetStreamEnabled(List.copyOf(reachable)));
     }
 
     /**
@@ -126,18 +126,18 @@ final class ApplySession {
         }
         return requiredServers().stream()
                 .filter(server ->
-                        snapshot.server(server).isEmpty() && !Peer.of(server).listed(snapshot))
+                        snapshot.server(server).isEmpty() && !Peer.of(server).isListedByMetaLeader(snapshot))
                 .filter(server -> plan().steps().stream()
-                        .noneMatch(step -> Peer.of(server).equals(step.action().leavesMetaGroup())))
+                        .noneMatch(step -> Peer.of(server).equals(step.action().removedMetaPeer())))
                 .toList();
     }
 
     /** Returns the servers that the preflight check requires to be reachable. */
     List<ServerName> requiredServers() {
         return plan().steps().stream()
-                .filter(s -> s.action().is(COUNTS_SERVERS))
+                .filter(s -> s.action().is(CHECKS_REACHABILITY))
                 .flatMap(s -> adjustPreflight(s.after()).stream())
-                .flatMap(condition -> condition.answering().stream())
+                .flatMap(condition -> condition.reachableServers().stream())
                 .distinct()
                 .toList();
     }

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.CREATES;
+import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
 import io.stretchc.cluster.observe.QueryFault;
@@ -193,7 +193,7 @@ final class CallTracker {
     }
 
     private boolean createsStream() {
-        return repair == null && step.action().is(CREATES);
+        return repair == null && step.action().is(CREATES_STREAM);
     }
 
     private boolean usesDriver() {
@@ -211,7 +211,7 @@ final class CallTracker {
     /** A connection failure is transient: the next call reconnects. */
     private static Call.Reply join(CompletableFuture<Call.Reply> future) {
         try {
-            return Threads.result(future, QueryFault.class, () -> QueryFault.lost("interrupted"));
+            return Threads.await(future, QueryFault.class, () -> QueryFault.lost("interrupted"));
         } catch (QueryFault e) {
             return Call.Reply.passing(e.getMessage());
         }

@@ -2,7 +2,7 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +104,7 @@ final class ClusterPoller {
         if (otherRun.isPresent()) {
             throw ApplyFailure.refused("""
                     %s, and another one is working on this cluster now: %s. This one does nothing
-                    more.""", suspended, Messages.sentence(otherRun.get()));
+                    more.""", suspended, Messages.sanitizeSentence(otherRun.get()));
         }
         if (inactive.compareTo(MAX_SUSPENSION) > 0) {
             throw ApplyFailure.stopped("""

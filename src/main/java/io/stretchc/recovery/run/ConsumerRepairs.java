@@ -8,9 +8,9 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.JsonRedaction;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.run.Call.Reply;
@@ -105,7 +105,7 @@ final class ConsumerRepairs {
                 .filter(saved -> saved.stream().equals(stream) && filter.test(saved))
                 .findFirst()
                 .map(saved -> new Call(
-                        "restore the configuration of the consumer " + Messages.of(saved.name()),
+                        "restore the configuration of the consumer " + Messages.quote(saved.name()),
                         RETRY_INTERVAL,
                         () -> finish(saved, snapshot)));
     }
@@ -124,7 +124,7 @@ final class ConsumerRepairs {
                         && consumer.members().size() > 1)
                 .filter(consumer -> consumer.members().stream()
                         .anyMatch(peer -> peer.name() != null && lostServers.contains(peer.name())))
-                .filter(consumer -> consumer.away(peer -> reachablePeerIds.contains(peer.peer())))
+                .filter(consumer -> consumer.hasLostQuorum(peer -> reachablePeerIds.contains(peer.peer())))
                 .toList();
     }
 
@@ -141,8 +141,8 @@ final class ConsumerRepairs {
         if (!reply.good() || redacted.isEmpty()) {
             return reply;
         }
-        return Reply.good("the consumer " + Messages.of(saved.name()) + " was created without " + Messages.all(redacted)
-                + ": the journal has no values that look like secrets");
+        return Reply.good("the consumer " + Messages.quote(saved.name()) + " was created without "
+                + Messages.quoteAll(redacted) + ": the journal has no values that look like secrets");
     }
 
     private static Optional<ConsumerState> findExisting(SavedConsumer saved, ClusterSnapshot snapshot) {
@@ -197,7 +197,7 @@ final class ConsumerRepairs {
                 .objectNode()
                 .put("stream_name", saved.stream().name());
         request.set("config", config.toTree());
-        return api.request(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.line(request))
+        return api.request(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.toLine(request))
                 .toReply();
     }
 
@@ -206,6 +206,6 @@ final class ConsumerRepairs {
     }
 
     private static String formatNames(List<ConsumerState> consumers) {
-        return Messages.all(consumers.stream().map(ConsumerState::name).toList());
+        return Messages.quoteAll(consumers.stream().map(ConsumerState::name).toList());
     }
 }

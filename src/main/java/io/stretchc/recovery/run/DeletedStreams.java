@@ -1,6 +1,6 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.CREATES;
+import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
@@ -80,7 +80,7 @@ final class DeletedStreams {
 
     private boolean isCreatedByPlan(StreamId stream) {
         return plan.steps().stream()
-                .anyMatch(step -> step.action().is(CREATES) && stream.equals(step.action().stream()));
+                .anyMatch(step -> step.action().is(CREATES_STREAM) && stream.equals(step.action().stream()));
     }
 
     private boolean isReportedNotFound(StreamId stream) {

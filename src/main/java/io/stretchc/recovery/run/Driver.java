@@ -1,8 +1,8 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.RestartServer;
@@ -56,7 +56,7 @@ public interface Driver {
         }
         return action.restart()
                 ? restart(new RestartServer(action.server(), Role.SERVER), isReachable)
-                : new Outcome.Acted("The new configuration of " + Messages.of(action.server()) + " is in place.");
+                : new Outcome.Acted("The new configuration of " + Messages.quote(action.server()) + " is in place.");
     }
 
     /**

@@ -5,9 +5,9 @@ import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -33,7 +33,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     private static final Duration NO_RETRY = Duration.ofDays(1);
 
     Call copyStores(List<ServerName> servers) {
-        return new Call("copy the stores of " + Messages.all(servers), NO_RETRY, () -> {
+        return new Call("copy the stores of " + Messages.quoteAll(servers), NO_RETRY, () -> {
             var results = new ArrayList<String>();
             for (ServerName server : servers) {
                 Reply reply = toReply(invoke("copy", server, () -> driver.copy(server)));
@@ -47,7 +47,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     }
 
     Call start(StartServer action) {
-        String name = Messages.of(action.server());
+        String name = Messages.quote(action.server());
         if (action.needsEmptyStore() && isReachable(action.server())) {
             // An interrupted run has started the server, and the driver would take its store away.
             return new Call("start " + name, NO_RETRY, () -> Reply.good(name + " is running already."));
@@ -57,7 +57,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
 
     Call stop(StopServer action) {
         return driverCall(
-                "stop " + Messages.of(action.server()),
+                "stop " + Messages.quote(action.server()),
                 () -> invoke("stop", action.server(), () -> driver.stop(action)));
     }
 
@@ -67,14 +67,14 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                 .map(state -> ", which runs as " + state.now().id())
                 .orElse("");
         return driverCall(
-                "restart " + Messages.of(server) + process,
+                "restart " + Messages.quote(server) + process,
                 () -> invoke("restart", server, () -> driver.restart(action, isReachable(server))));
     }
 
     Call upgrade(UpgradeServer action) {
         ServerName server = action.server();
         return driverCall(
-                "restart " + Messages.of(server) + " with nats-server " + action.to(),
+                "restart " + Messages.quote(server) + " with nats-server " + action.to(),
                 () -> invoke("upgrade", server, () -> driver.upgrade(action, isReachable(server))));
     }
 
@@ -83,7 +83,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
      * written back, because the server would not start with that file. Empty while the server is unreachable.
      */
     Optional<Call> retag(RetagServer action) {
-        String detail = "tags " + Messages.all(action.tags()) + " for " + action.server();
+        String detail = "tags " + Messages.quoteAll(action.tags()) + " for " + action.server();
         return snapshot.server(action.server())
                 .map(server -> new Call(detail, NO_RETRY, () -> {
                     Reply reply = reload(invoke("retag", server.name(), () -> driver.retag(action)), server);
@@ -99,7 +99,8 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
 
     Call configureByRestart(ConfigureServer action) {
         ServerName server = action.server();
-        return driverCall("new configuration for " + Messages.of(server) + ", by a restart", () -> configure(action));
+        return driverCall(
+                "new configuration for " + Messages.quote(server) + ", by a restart", () -> configure(action));
     }
 
     /**
@@ -107,7 +108,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
      * configuration, so the old file is put back. Empty while the server is unreachable.
      */
     Optional<Call> configureByReload(ConfigureServer action) {
-        String name = Messages.of(action.server());
+        String name = Messages.quote(action.server());
         return snapshot.server(action.server())
                 .map(server -> new Call("new configuration for " + name + ", by a reload", NO_RETRY, () -> {
                     Reply reply = reload(configure(action), server);

@@ -1,12 +1,12 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -14,7 +14,7 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -184,7 +184,7 @@ public final class Engine {
      * findings are journaled only with {@link Entry.Finished}, which an interrupted run did not write.
      */
     private static boolean isRepeatedInEveryRun(Action action) {
-        return action.is(COUNTS_SERVERS) || action.evidence() == Action.Evidence.INVARIANTS;
+        return action.is(CHECKS_REACHABILITY) || action.completionEvidence() == Action.CompletionEvidence.INVARIANTS;
     }
 
     /** Stops if another run holds the lock too. Each side of a network partition has its own lock until it heals. */
@@ -200,7 +200,7 @@ public final class Engine {
         if (otherRun.isPresent()) {
             throw ApplyFailure.refused("""
                     Another apply is working on this cluster now: %s. This run makes no further changes. When the other
-                    one has finished, run apply again.""", Messages.sentence(otherRun.get()));
+                    one has finished, run apply again.""", Messages.sanitizeSentence(otherRun.get()));
         }
     }
 
@@ -288,10 +288,10 @@ public final class Engine {
 
     private static Set<StreamId> fullyReplicatedStreams(ClusterSnapshot snapshot) {
         return snapshot.streams().stream()
-                .map(stream ->
-                        new StreamWhole(StreamId.of(stream), stream.config().replicas(), 0))
+                .map(stream -> new StreamFullyReplicated(
+                        StreamId.of(stream), stream.config().replicas(), 0))
                 .filter(condition -> condition.holds(snapshot))
-                .map(StreamWhole::stream)
+                .map(StreamFullyReplicated::stream)
                 .collect(Collectors.toSet());
     }
 

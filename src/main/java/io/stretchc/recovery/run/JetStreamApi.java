@@ -4,7 +4,7 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -82,7 +82,8 @@ record JetStreamApi(Cluster cluster) {
             return cluster.system();
         }
         return cluster.account(account)
-                .orElseThrow(() -> QueryFault.login("There is no login to the account " + Messages.of(account) + "."));
+                .orElseThrow(
+                        () -> QueryFault.login("There is no login to the account " + Messages.quote(account) + "."));
     }
 
     static Call.Reply toReply(JetStreamApiError error) {
@@ -92,6 +93,7 @@ record JetStreamApi(Cluster cluster) {
     /** Formats an error for the operator and the journal, cutting off a long description. */
     static String describe(JetStreamApiError error) {
         String text = error.text();
-        return Messages.sentence(text.length() > MAX_ERROR_LENGTH ? text.substring(0, MAX_ERROR_LENGTH) + "..." : text);
+        return Messages.sanitizeSentence(
+                text.length() > MAX_ERROR_LENGTH ? text.substring(0, MAX_ERROR_LENGTH) + "..." : text);
     }
 }

@@ -5,11 +5,11 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
-import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
@@ -95,16 +95,16 @@ record LeaderCalls(
         if (ledStreams.isEmpty() || !isCurrentMetaPeer) {
             return Optional.empty();
         }
-        String streams = Messages.count(ledStreams.size(), "stream");
+        String streams = Messages.formatCount(ledStreams.size(), "stream");
         return Optional.of(new Call(
-                "move the leaders of " + streams + " off " + Messages.of(server), ELECTION_TIME, () -> {
+                "move the leaders of " + streams + " off " + Messages.quote(server), ELECTION_TIME, () -> {
                     for (StreamState stream : ledStreams) {
                         Reply reply = transferLeaderOff(stream, server).making().make();
                         if (!reply.good()) {
                             return Reply.passing(reply.text());
                         }
                     }
-                    return Reply.good("moved the leaders of " + streams + " off " + Messages.of(server));
+                    return Reply.good("moved the leaders of " + streams + " off " + Messages.quote(server));
                 }));
     }
 
@@ -122,13 +122,13 @@ record LeaderCalls(
      * leader that the plan wants in the end, because a second leader change right after this one pauses the sourcing
      * for 5 s (2.12.15).
      */
-    Call resumeSourcing(ResumeCopying action) {
+    Call resumeSourcing(ResumeSourcing action) {
         return new Call(
-                STREAM_STEP_DOWN_PREFIX + String.join(", " + STREAM_STEP_DOWN_PREFIX, action.copying()),
+                STREAM_STEP_DOWN_PREFIX + String.join(", " + STREAM_STEP_DOWN_PREFIX, action.sourcingStreamNames()),
                 ELECTION_TIME,
                 () -> {
                     var errors = new ArrayList<String>();
-                    for (StreamId sourcing : action.copyingStreams()) {
+                    for (StreamId sourcing : action.sourcingStreams()) {
                         api.request(
                                         sourcing.account(),
                                         STREAM_STEP_DOWN_PREFIX + sourcing.name(),
@@ -183,11 +183,13 @@ record LeaderCalls(
                 .filter(state -> ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(version))
                 .ifPresent(state -> {
                     int replicas = state.config().replicas();
-                    if (Objects.requireNonNullElse(state.now().changing(), "").startsWith(RECORDING_TERM_STATUS)) {
+                    if (Objects.requireNonNullElse(state.now().pendingChange(), "")
+                            .startsWith(RECORDING_TERM_STATUS)) {
                         requests.put(STREAM_STEP_DOWN_PREFIX + state.name(), "");
                     }
                     state.consumers().stream()
-                            .filter(consumer -> state.members().size() == replicas && consumer.lacks(replicas))
+                            .filter(consumer ->
+                                    state.members().size() == replicas && consumer.isUnderReplicated(replicas))
                             .forEach(consumer ->
                                     requests.put(CONSUMER_STEP_DOWN_PREFIX + state.name() + "." + consumer.name(), ""));
                 });

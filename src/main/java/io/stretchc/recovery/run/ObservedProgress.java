@@ -56,9 +56,9 @@ public final class ObservedProgress {
         this.groups = ParallelGroup.partition(plan.steps());
         var servers = new MembershipView(cluster, snapshot);
         votersBefore = plan.steps().stream()
-                .filter(step -> step.action().is(Trait.COUNTS_SERVERS))
+                .filter(step -> step.action().is(Trait.CHECKS_REACHABILITY))
                 .flatMap(step -> step.after().stream())
-                .flatMap(condition -> condition.answering().stream())
+                .flatMap(condition -> condition.reachableServers().stream())
                 .toList();
         var earlier = new HashMap<Subject, List<StepEffect>>();
         for (Step step : plan.steps()) {
@@ -92,8 +92,8 @@ public final class ObservedProgress {
 
     /** A server may have restarted for another reason, so without a matching digest its restart is no evidence. */
     private boolean isUnconfirmedRestart(Action action, EndCheck configurations) {
-        ServerName server = action.restarts();
-        return server != null && action.is(Trait.CONFIGURES) && !configurations.confirms(server, snapshot);
+        ServerName server = action.restartedServer();
+        return server != null && action.is(Trait.CONFIGURES_SERVER) && !configurations.confirms(server, snapshot);
     }
 
     /**
@@ -101,22 +101,22 @@ public final class ObservedProgress {
      */
     private boolean isNew(StepEffect effect, List<StepEffect> earlier) {
         Action action = effect.step().action();
-        if (action.starts() != null) {
+        if (action.startedServer() != null) {
             boolean replacesStandIn = earlier.stream().anyMatch(StepEffect::isAboutStandIn);
-            return replacesStandIn || (earlier.isEmpty() && !votersBefore.contains(action.starts()));
+            return replacesStandIn || (earlier.isEmpty() && !votersBefore.contains(action.startedServer()));
         }
-        return !isReload(action) && (earlier.isEmpty() || action.restarts() != null);
+        return !isReload(action) && (earlier.isEmpty() || action.restartedServer() != null);
     }
 
     /** A server may have reloaded for another reason, such as a new certificate, so a reload is repeated. */
     private static boolean isReload(Action action) {
-        return action.is(Trait.CONFIGURES) && action.restarts() == null;
+        return action.is(Trait.CONFIGURES_SERVER) && action.restartedServer() == null;
     }
 
     private Optional<Position> findInterruptedRestart() {
         for (int group = lastGroupWithEvidence() + 1; group < groups.size(); group++) {
             Step step = groups.get(group).chains().get(0).get(0);
-            ServerName server = step.action().restarts();
+            ServerName server = step.action().restartedServer();
             if (server != null && snapshot.server(server).isEmpty()) {
                 Map<Subject, StepEffect> expected = lastEffects(stepsBefore(group));
                 expected.remove(new ServerSubject(server.peerId()));
@@ -132,7 +132,7 @@ public final class ObservedProgress {
     private boolean wasRemoved(ServerName server) {
         return votersBefore.contains(server)
                 && !snapshot.ungrouped()
-                && !snapshot.meta().mayCount(server);
+                && !snapshot.meta().mayHaveMember(server);
     }
 
     private Optional<Position> findEarliestPosition() {
@@ -170,7 +170,8 @@ public final class ObservedProgress {
                 .limit(1);
         return Stream.concat(Stream.of(groups.get(group)), next)
                 .flatMap(ObservedProgress::steps)
-                .filter(step -> step.action().is(Trait.MAKES_ANEW) && !done.contains(step) && !begun.contains(step))
+                .filter(step ->
+                        step.action().is(Trait.RECREATES_STREAM) && !done.contains(step) && !begun.contains(step))
                 .toList();
     }
 
@@ -227,7 +228,7 @@ public final class ObservedProgress {
     private boolean isRepeated(Step step, Map<Subject, StepEffect> lastEffects) {
         StepEffect effect = effects.get(step.id());
         boolean isLastEffect = effect != null && effect.equals(lastEffects.get(effect.subject()));
-        return !step.action().copies().isEmpty() || (isReload(step.action()) && isLastEffect);
+        return !step.action().serversToCopy().isEmpty() || (isReload(step.action()) && isLastEffect);
     }
 
     private List<Entry> toEntries(Position position, Instant now) {

@@ -32,7 +32,7 @@ record ParallelGroup(List<List<Step>> chains) {
         var groups = new ArrayList<ParallelGroup>();
         var chains = new LinkedHashMap<StreamId, List<Step>>();
         var origins = new HashMap<StreamId, StreamId>();
-        steps.forEach(s -> s.action().copyingStreams().forEach(c -> origins.put(c, s.action().stream())));
+        steps.forEach(s -> s.action().sourcingStreams().forEach(c -> origins.put(c, s.action().stream())));
         var phase = Action.Phase.CLUSTER;
         for (Step step : steps) {
             StreamId stream = step.action().stream();
@@ -56,9 +56,9 @@ record ParallelGroup(List<List<Step>> chains) {
         return chains.stream()
                 .flatMap(List::stream)
                 .map(Step::action)
-                .anyMatch(action -> action.evidence() == Action.Evidence.REPLY
+                .anyMatch(action -> action.completionEvidence() == Action.CompletionEvidence.REPLY
                         && !action.is(Trait.WAITS)
-                        && !action.is(Trait.COUNTS_SERVERS));
+                        && !action.is(Trait.CHECKS_REACHABILITY));
     }
 
     /**

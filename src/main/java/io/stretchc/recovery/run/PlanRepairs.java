@@ -1,14 +1,14 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.LAPSES;
+import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
-import io.stretchc.recovery.steps.MetaCondition.NoMetaLeader;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderKnown;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
@@ -64,10 +64,10 @@ final class PlanRepairs {
         ClusterSnapshot snapshot = poller.latest();
         splitBrainGuard.check(snapshot, session.progress);
         for (Step step : session.plan().steps()) {
-            Peer peer = step.action().leavesMetaGroup();
+            Peer peer = step.action().removedMetaPeer();
             if (peer != null
                     && session.progress.done(step.id())
-                    && peer.listed(snapshot)
+                    && peer.isListedByMetaLeader(snapshot)
                     && !isReadmittedByPlan(peer, step)) {
                 repeatRemoval(step, peer);
             }
@@ -78,15 +78,17 @@ final class PlanRepairs {
         List<Step> steps = session.plan().steps();
         return steps.subList(steps.indexOf(removal), steps.size()).stream()
                 .map(Step::action)
-                .flatMap(action -> Stream.concat(Stream.ofNullable(action.starts()), action.awaitedMembers().stream()))
+                .flatMap(action ->
+                        Stream.concat(Stream.ofNullable(action.startedServer()), action.awaitedMembers().stream()))
                 .anyMatch(server -> server.peerId().equals(peer.id()));
     }
 
     /** Polls until the removal's postconditions hold again, within the timeout of its step. */
     private void repeatRemoval(Step removal, Peer peer) throws ApplyFailure, RecorderFault {
-        String rejoined = Messages.of(peer.name() == null ? peer.id() : peer.name())
+        String rejoined = Messages.quote(peer.name() == null ? peer.id() : peer.name())
                 + " was removed by this plan, but is a member of the meta group again.";
-        if (!new MetaLed().holds(poller.latest()) && stepsWith(LAPSES).isEmpty()) {
+        if (!new MetaLeaderElected().holds(poller.latest())
+                && stepsWith(EXPIRES).isEmpty()) {
             throw ApplyFailure.stopped("""
                     %s Too few members answer to remove it. Make a new plan, as after the loss: it continues from the
                     present state.""", rejoined);
@@ -158,24 +160,24 @@ final class PlanRepairs {
 
     /** Requests another rescue when the last one has expired and the survivors still have no quorum of their own. */
     private final class RepeatRescueRule implements RepairRule {
-        private final List<Step> rescues = stepsWith(LAPSES);
+        private final List<Step> rescues = stepsWith(EXPIRES);
 
         @Override
         public Policy policy() {
-            return Policy.immediate(RepairKind.REPEAT_RESCUE, Repair.RESCUE_AGAIN.note());
+            return Policy.immediate(RepairKind.REPEAT_RESCUE, Repair.RENEW_RESCUE.describe());
         }
 
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             boolean lacksQuorum = snapshot.meta().size() == 0
                     || snapshot.members().size() < snapshot.meta().majority();
-            if (!lacksQuorum || !new NoMetaLeader().holds(snapshot)) {
+            if (!lacksQuorum || !new NoMetaLeaderKnown().holds(snapshot)) {
                 return Optional.empty();
             }
             return rescues.stream()
                     .filter(step -> session.progress.done(step.id()))
                     .reduce((earlier, later) -> later)
-                    .flatMap(step -> repeat(step, snapshot, Repair.RESCUE_AGAIN.after()));
+                    .flatMap(step -> repeat(step, snapshot, Repair.RENEW_RESCUE.delay()));
         }
 
         @Override
@@ -190,7 +192,7 @@ final class PlanRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.immediate(RepairKind.REPEAT_LEADER_MOVE, Repair.LEAD_AGAIN.note());
+            return Policy.immediate(RepairKind.REPEAT_LEADER_MOVE, Repair.REPEAT_LEADER_MOVE.describe());
         }
 
         @Override
@@ -202,7 +204,7 @@ final class PlanRepairs {
             return lastMoveByStream.values().stream()
                     .filter(move -> runningChains.stream()
                             .anyMatch(chain -> chain.currentStep().isBlockedBy(move.after(), snapshot)))
-                    .flatMap(move -> repeat(move, snapshot, Repair.LEAD_AGAIN.after()).stream())
+                    .flatMap(move -> repeat(move, snapshot, Repair.REPEAT_LEADER_MOVE.delay()).stream())
                     .findFirst();
         }
 

@@ -3,14 +3,14 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.CheckContext;
-import io.stretchc.cluster.status.Configurations;
+import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.simulate.ScenarioTarget;
+import io.stretchc.recovery.simulate.ExpectedEndStates;
 import io.stretchc.recovery.simulate.World;
 import java.util.List;
 import java.util.Optional;
@@ -49,10 +49,10 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     public List<String> broken(
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
-        return ScenarioTarget.of(World.of(snapshot, current), plan.scenario())
-                .holds()
-                .broken(new CheckContext(
-                        withUndeclaredMembers(current, snapshot), snapshot, earlier, null, Configurations.UNKNOWN));
+        return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
+                .invariants()
+                .describeViolations(new CheckContext(
+                        withUndeclaredMembers(current, snapshot), snapshot, earlier, null, ConfigComparison.UNKNOWN));
     }
 
     /**
@@ -61,13 +61,13 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
      */
     private ResolvedTopology withUndeclaredMembers(ResolvedTopology current, ClusterSnapshot snapshot) {
         List<ServerName> undeclared = snapshot.members().stream()
-                .filter(s -> snapshot.meta().counts(s.name())
+                .filter(s -> snapshot.meta().hasMember(s.name())
                         && plan.steps().stream()
-                                .flatMap(step -> Stream.ofNullable(step.action().leavesMetaGroup()))
+                                .flatMap(step -> Stream.ofNullable(step.action().removedMetaPeer()))
                                 .noneMatch(p -> p.id().equals(s.peer())))
                 .map(ServerState::name)
                 .filter(n -> current.backbone().all().noneMatch(m -> m.name().equals(n)))
                 .toList();
-        return undeclared.isEmpty() ? current : FailureScope.withUndeclared(current, FailureScope.named(undeclared));
+        return undeclared.isEmpty() ? current : FailureScope.regroup(current, FailureScope.encode(undeclared));
     }
 }

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.CONFIGURES;
+import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.ServerCondition.Reconfigured;
@@ -45,15 +45,15 @@ final class ReloadVerifier {
     ReloadVerifier(ApplySession session, Action action) {
         this.session = session;
         this.action = action;
-        serverName = action.is(CONFIGURES) ? action.server() : null;
+        serverName = action.is(CONFIGURES_SERVER) ? action.server() : null;
     }
 
     /** Records the server's configuration in this snapshot, and returns whether it is known to be the old one. */
     boolean runsOldConfiguration(ClusterSnapshot snapshot) {
         ServerState server =
                 serverName == null ? null : snapshot.server(serverName).orElse(null);
-        if (serverName != null && server != null && server.now().configured() != null) {
-            String loadedAt = server.now().configured();
+        if (serverName != null && server != null && server.now().configLoadTime() != null) {
+            String loadedAt = server.now().configLoadTime();
             if (last == null || !Objects.equals(last.loadedAt, loadedAt)) {
                 last = new LoadedConfiguration(
                         loadedAt,
@@ -72,7 +72,7 @@ final class ReloadVerifier {
      */
     Optional<Condition> restartProof(ClusterSnapshot snapshot) {
         if (serverName == null
-                || action.restarts() == null
+                || action.restartedServer() == null
                 || session.setup.judge().confirms(serverName, snapshot)) {
             return Optional.empty();
         }
@@ -85,7 +85,7 @@ final class ReloadVerifier {
                         ? new Restarted(serverName, server.now().id())
                         : new Reconfigured(
                                 serverName,
-                                Objects.requireNonNullElse(server.now().configured(), "")));
+                                Objects.requireNonNullElse(server.now().configLoadTime(), "")));
     }
 
     /** Describes a reload or restart that loaded the old configuration again; empty if none is known. */
@@ -93,7 +93,7 @@ final class ReloadVerifier {
         if (first == null || last == null || Objects.equals(first.loadedAt, last.loadedAt) || !last.isSameAs(first)) {
             return Optional.empty();
         }
-        return Optional.of(Messages.of(String.valueOf(serverName))
+        return Optional.of(Messages.quote(String.valueOf(serverName))
                 + " has read its configuration again, but not the new one."
                 + last.difference.map(difference -> " " + difference).orElse("")
                 + " Put the new file where this server reads its own.");
@@ -101,10 +101,10 @@ final class ReloadVerifier {
 
     /** Returns the note for a completed reload after which settings still differ, or nothing has changed. */
     Optional<String> describeRemainingDifference() {
-        return last == null || action.restarts() != null
+        return last == null || action.restartedServer() != null
                 ? Optional.empty()
                 : last.difference.or(() -> describeIneffectiveReload()
-                        .map(w -> Messages.of(String.valueOf(serverName))
+                        .map(w -> Messages.quote(String.valueOf(serverName))
                                 + " has the same configuration as before. Either it was the new one already, or the new file is not"
                                 + " where this server reads its own: `stretchc verify --config FILE` compares it."));
     }

@@ -45,7 +45,7 @@ interface RepairRule {
 
         /** Takes the delay and the note from the repair as plans announce it. */
         static Policy of(RepairKind kind, Repair announced) {
-            return new Policy(kind, announced.after(), announced.note());
+            return new Policy(kind, announced.delay(), announced.describe());
         }
 
         /** For a state that cannot clear by itself, so that there is no reason to wait. */

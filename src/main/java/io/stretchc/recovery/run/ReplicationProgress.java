@@ -26,10 +26,13 @@ final class ReplicationProgress {
     void observe(ClusterSnapshot snapshot, Predicate<StreamId> awaited, long nowNanos) {
         remainingBytes = 0;
         for (StreamState stream : snapshot.streams()) {
-            Optional<StreamState.Copy> leaderReplica = stream.copy(stream.now().leader());
+            Optional<StreamState.Replica> leaderReplica =
+                    stream.replicaOn(stream.now().leader());
             var id = StreamId.of(stream);
             if (leaderReplica.isPresent() && awaited.test(id)) {
-                stream.now().copies().forEach(c -> recordLag(id + " " + c.server(), leaderReplica.get(), c, nowNanos));
+                stream.now()
+                        .replicas()
+                        .forEach(c -> recordLag(id + " " + c.server(), leaderReplica.get(), c, nowNanos));
             }
         }
         if (remainingBytes > peakRemainingBytes) {
@@ -39,7 +42,8 @@ final class ReplicationProgress {
         lastObservationNanos = nowNanos;
     }
 
-    private void recordLag(String replicaKey, StreamState.Copy leaderReplica, StreamState.Copy replica, long nowNanos) {
+    private void recordLag(
+            String replicaKey, StreamState.Replica leaderReplica, StreamState.Replica replica, long nowNanos) {
         remainingBytes += Math.max(0, leaderReplica.bytes() - replica.bytes());
         long lag = Math.max(0, leaderReplica.lastSequence() - replica.lastSequence());
         Long smallest = smallestLag.get(replicaKey);

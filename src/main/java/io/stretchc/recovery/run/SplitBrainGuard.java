@@ -5,9 +5,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
@@ -39,12 +39,12 @@ final class SplitBrainGuard {
 
     SplitBrainGuard(Plan plan, ClusterModel model) {
         clusterName = plan.cluster();
-        isStandalone = model.lone();
+        isStandalone = model.isStandalone();
         for (Step step : plan.steps()) {
             Action action = step.action();
-            lostSites.addAll(action.lost());
-            Stream.ofNullable(action.starts()).forEach(s -> startSteps.put(s, step.id()));
-            Stream.ofNullable(action.leavesMetaGroup())
+            lostSites.addAll(action.lostSites());
+            Stream.ofNullable(action.startedServer()).forEach(s -> startSteps.put(s, step.id()));
+            Stream.ofNullable(action.removedMetaPeer())
                     .flatMap(p -> Stream.ofNullable(p.name()))
                     .forEach(s -> removalSteps.put(s, step.id()));
         }
@@ -62,16 +62,16 @@ final class SplitBrainGuard {
         Census census = Census.of(snapshot, null);
         boolean isExpectedCluster = snapshot.cluster().equals(clusterName)
                 || (isStandalone && snapshot.cluster().isEmpty());
-        if (!isExpectedCluster || census.twoClusters()) {
+        if (!isExpectedCluster || census.hasForeignClusters()) {
             throw ApplyFailure.refused("""
                     The servers that answer do not all belong to the cluster `%s`. Nothing more is done. Check the
                     connection options with `stretchc status`.""", clusterName);
         }
-        if (!census.doubles().isEmpty()) {
+        if (!census.duplicates().isEmpty()) {
             throw ApplyFailure.refused("""
                     More than one process answers under the name %s. Nothing more is done. Stop the process that should not
                     run: `stretchc status` says which one, and on which host. If this plan started a stand-in, the
-                    original in the lost site must not run beside it. Then run apply again.""", census.doubles());
+                    original in the lost site must not run beside it. Then run apply again.""", census.duplicates());
         }
     }
 
@@ -83,7 +83,7 @@ final class SplitBrainGuard {
         if (returned.isEmpty()) {
             return;
         }
-        String cause = Messages.text("%s of the site %s, which was called lost,", returned, lostSites)
+        String cause = Messages.format("%s of the site %s, which was called lost,", returned, lostSites)
                 + (returned.size() == 1 ? " answers." : " answer.");
         if (!progress.anyCalled()) {
             throw ApplyFailure.refused("""
@@ -91,12 +91,12 @@ final class SplitBrainGuard {
                     be given up, stop its servers first.""", cause);
         }
         List<ServerName> rejoined = removalSteps.entrySet().stream()
-                .filter(r -> progress.done(r.getValue()) && Peer.of(r.getKey()).listed(snapshot))
+                .filter(r -> progress.done(r.getValue()) && Peer.of(r.getKey()).isListedByMetaLeader(snapshot))
                 .map(Map.Entry::getKey)
                 .toList();
         String rejoinNote = rejoined.isEmpty()
                 ? ""
-                : " " + Messages.text("After its removal, %s became a member of the meta group again.", rejoined);
+                : " " + Messages.format("After its removal, %s became a member of the meta group again.", rejoined);
         throw ApplyFailure.refused("""
                 %s%s Nothing more is done. If the site is to stay out, stop these servers and run apply again: it removes them
                 again where needed, and continues where it stopped. If the site is back for good, `stretchc status` shows

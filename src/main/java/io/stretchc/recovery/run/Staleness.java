@@ -4,7 +4,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.RecordedValues;
@@ -62,8 +62,8 @@ public final class Staleness {
         stepsById(current).forEach((id, step) -> {
             Step old = before.get(id);
             if (old != null && old.action().equals(step.action()) && step.risk().compareTo(old.risk()) > 0) {
-                differences.add(
-                        "the step " + Messages.of(id) + " is now " + riskName(step) + " instead of " + riskName(old));
+                differences.add("the step " + Messages.quote(id) + " is now " + riskName(step) + " instead of "
+                        + riskName(old));
             }
         });
         return differences;
@@ -75,11 +75,11 @@ public final class Staleness {
         after.forEach((stream, entry) -> {
             LossEntry old = before.get(stream);
             if (old == null) {
-                differences.add("the stream " + Messages.of(stream) + " is affected by the loss now");
-            } else if (old.fate() != entry.fate()
+                differences.add("the stream " + Messages.quote(stream) + " is affected by the loss now");
+            } else if (old.impact() != entry.impact()
                     || !new TreeSet<>(old.survivors()).equals(new TreeSet<>(entry.survivors()))) {
-                differences.add("the stream " + Messages.of(stream) + " has its copies now on "
-                        + Messages.all(entry.survivors()) + " instead of " + Messages.all(old.survivors()));
+                differences.add("the stream " + Messages.quote(stream) + " has its copies now on "
+                        + Messages.quoteAll(entry.survivors()) + " instead of " + Messages.quoteAll(old.survivors()));
             }
         });
         before.keySet().stream()
@@ -87,7 +87,8 @@ public final class Staleness {
                 // A stream without a replica is listed only while some server still claims to be the meta leader.
                 .filter(s -> !Objects.requireNonNull(before.get(s)).survivors().isEmpty()
                         && !wasMovedManually(approved, s, snapshot))
-                .forEach(s -> differences.add("the stream " + Messages.of(s) + " is no longer affected by the loss"));
+                .forEach(
+                        s -> differences.add("the stream " + Messages.quote(s) + " is no longer affected by the loss"));
     }
 
     /** Returns whether the operator has manually done all steps that change a stream. */
@@ -104,14 +105,14 @@ public final class Staleness {
     /** Returns whether a step's postconditions hold. Copying stores changes nothing, so it never makes a plan stale. */
     private static boolean isAlreadyDone(@Nullable Step step, ClusterSnapshot snapshot) {
         return step != null
-                && (!step.action().copies().isEmpty()
+                && (!step.action().serversToCopy().isEmpty()
                         || (!step.after().isEmpty() && step.after().stream().allMatch(c -> c.holds(snapshot))));
     }
 
     private static Map<String, LossEntry> lossesByStream(Plan plan) {
         var losses = new LinkedHashMap<String, LossEntry>();
         plan.losses().stream()
-                .filter(l -> !l.fate().weaker() && l.deleted() == null)
+                .filter(l -> !l.impact().isReducedRedundancy() && l.deleted() == null)
                 .forEach(l -> losses.put(l.account() + "/" + l.stream(), l));
         return losses;
     }
@@ -124,24 +125,24 @@ public final class Staleness {
             if (RecordedValues.isEdit(step)) {
                 compareEdits(old, step, differences);
             } else if (old == null) {
-                differences.add("there is a new step, " + Messages.of(id));
+                differences.add("there is a new step, " + Messages.quote(id));
             } else if (!old.action().equals(step.action())) {
-                differences.add("the step " + Messages.of(id) + " does something else");
+                differences.add("the step " + Messages.quote(id) + " does something else");
             } else if (old.risk() != step.risk()) {
-                differences.add(
-                        "the step " + Messages.of(id) + " is now " + riskName(step) + " instead of " + riskName(old));
+                differences.add("the step " + Messages.quote(id) + " is now " + riskName(step) + " instead of "
+                        + riskName(old));
             }
         });
         before.keySet().stream()
                 .filter(id -> !after.containsKey(id))
                 .filter(id -> !isAlreadyDone(before.get(id), snapshot))
-                .forEach(id -> differences.add("the step " + Messages.of(id) + " is gone"));
+                .forEach(id -> differences.add("the step " + Messages.quote(id) + " is gone"));
         if (differences.isEmpty()) {
             var order = before.keySet().stream().filter(after::containsKey).iterator();
             after.keySet().stream()
                     .filter(id -> !id.equals(order.next()))
                     .findFirst()
-                    .ifPresent(id -> differences.add("the step " + Messages.of(id) + " now comes before others"));
+                    .ifPresent(id -> differences.add("the step " + Messages.quote(id) + " now comes before others"));
         }
     }
 
@@ -149,15 +150,15 @@ public final class Staleness {
      * An edit that has less to do than the approved one is not stale: some of its values are at their target already.
      */
     private static void compareEdits(@Nullable Step approved, Step current, List<String> differences) {
-        List<String> unplanned = RecordedValues.unapproved(current, approved).stream()
+        List<String> unplanned = RecordedValues.findUnapprovedChanges(current, approved).stream()
                 .map(StreamSettingChange::describeOldValue)
                 .toList();
         if (!unplanned.isEmpty()) {
             String stream = Objects.requireNonNull(current.action().stream()).path();
-            differences.add("in the stream " + Messages.of(stream) + ", " + String.join(", ", unplanned)
+            differences.add("in the stream " + Messages.quote(stream) + ", " + String.join(", ", unplanned)
                     + ", which the plan does not expect");
         } else if (approved != null && current.risk().compareTo(approved.risk()) > 0) {
-            differences.add("the step " + Messages.of(current.id()) + " is now " + riskName(current) + " instead of "
+            differences.add("the step " + Messages.quote(current.id()) + " is now " + riskName(current) + " instead of "
                     + riskName(approved));
         }
     }

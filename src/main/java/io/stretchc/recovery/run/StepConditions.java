@@ -1,6 +1,6 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.steps.Condition;
@@ -21,7 +21,7 @@ final class StepConditions {
         this.session = session;
         this.step = step;
         this.postconditions = new ArrayList<>(
-                step.action().is(COUNTS_SERVERS) ? session.adjustPreflight(step.after()) : step.after());
+                step.action().is(CHECKS_REACHABILITY) ? session.adjustPreflight(step.after()) : step.after());
         this.calledByEarlierRun = session.progress.called(step.id());
     }
 

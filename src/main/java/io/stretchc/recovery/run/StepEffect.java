@@ -42,11 +42,11 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
                 .toList();
         StreamId stream = action.stream();
         if (stream != null) {
-            return conditions.isEmpty() && action.changes().isEmpty() && !action.is(Trait.CREATES)
+            return conditions.isEmpty() && action.settingChanges().isEmpty() && !action.is(Trait.CREATES_STREAM)
                     ? Optional.empty()
                     : Optional.of(new StepEffect(step, new StreamSubject(stream, action.getClass()), conditions));
         }
-        return Optional.ofNullable(action.leavesMetaGroup())
+        return Optional.ofNullable(action.removedMetaPeer())
                 .map(Peer::id)
                 .or(() -> Optional.ofNullable(action.server()).map(ServerName::peerId))
                 .map(peerId -> new StepEffect(step, new ServerSubject(peerId), conditions));
@@ -58,12 +58,12 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
         if (stream != null && stream.in(snapshot).filter(this::hasNewSettings).isEmpty()) {
             return false;
         }
-        ServerName started = step.action().starts();
+        ServerName started = step.action().startedServer();
         if (started != null && isRunningAsStandIn(started, servers) != isAboutStandIn()) {
             return false;
         }
         ServerName configured =
-                step.action().is(Trait.CONFIGURES) ? step.action().server() : null;
+                step.action().is(Trait.CONFIGURES_SERVER) ? step.action().server() : null;
         if (configured != null && configurations.unlike(configured, snapshot).isPresent()) {
             return false;
         }
@@ -71,7 +71,7 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
     }
 
     private boolean hasNewSettings(StreamState stream) {
-        return step.action().changes().stream()
+        return step.action().settingChanges().stream()
                 .allMatch(change -> stream.config().isKnown()
                         && change.isAppliedIn(stream.config().json()));
     }
@@ -83,7 +83,7 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
 
     private static boolean isRunningAsStandIn(ServerName name, MembershipView servers) {
         return servers.server(name)
-                .filter(server -> servers.has(server, model -> model.role() == Role.STAND_IN))
+                .filter(server -> servers.isDeclaredAs(server, model -> model.role() == Role.STAND_IN))
                 .isPresent();
     }
 }

@@ -1,12 +1,12 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
@@ -181,7 +181,7 @@ final class StepExecution {
 
     private boolean isResultObserved(ClusterSnapshot snapshot) {
         boolean runsOldConfiguration = reloadVerifier.runsOldConfiguration(snapshot); // must see every snapshot
-        boolean needsCall = step.action().is(CALLED_IN_ANY_CASE) && state != ExecutionState.AWAITING_RESULT;
+        boolean needsCall = step.action().is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
         return conditions.hasPostconditions()
                 && !needsCall
                 && !runsOldConfiguration
@@ -212,9 +212,9 @@ final class StepExecution {
     /** Completes a step without postconditions, whose result does not show in a snapshot, if its evidence is there. */
     private void acceptOtherEvidence(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous)
             throws ApplyFailure, RecorderFault {
-        switch (step.action().evidence()) {
-            case WORD -> finish(How.SEEN);
-            case COPIES -> acceptStoreCopies();
+        switch (step.action().completionEvidence()) {
+            case OPERATOR_CONFIRMATION -> finish(How.SEEN);
+            case STORE_COPIES -> acceptStoreCopies();
             case REPLY -> acceptSuccessfulReply();
             case INVARIANTS -> {
                 transitionTo(ExecutionState.VERIFYING);
@@ -224,7 +224,7 @@ final class StepExecution {
     }
 
     private void acceptStoreCopies() throws RecorderFault {
-        String servers = Messages.all(step.action().copies());
+        String servers = Messages.quoteAll(step.action().serversToCopy());
         Consent.Copies agreed = session.setup.consent().copies();
         if (agreed == Consent.Copies.DECLINED) {
             session.note(step, "the operator goes on without copies of " + servers);
@@ -280,7 +280,7 @@ final class StepExecution {
         return conditions.unmetPreconditions(snapshot).stream().allMatch(Condition::protectsMessages)
                 && snapshot.members().stream().noneMatch(server -> server.jetstream() == ServerState.JetStream.UNKNOWN)
                 && stream.in(snapshot).stream()
-                        .flatMap(observed -> observed.now().copies().stream())
+                        .flatMap(observed -> observed.now().replicas().stream())
                         .allMatch(replica -> replica.lastSequence() < backup.lastSequence());
     }
 
@@ -313,9 +313,9 @@ final class StepExecution {
     }
 
     private boolean isFirstRemoval() {
-        return step.action().leavesMetaGroup() != null
+        return step.action().removedMetaPeer() != null
                 && session.plan().steps().stream()
-                        .filter(other -> other.action().leavesMetaGroup() != null)
+                        .filter(other -> other.action().removedMetaPeer() != null)
                         .noneMatch(removal -> session.progress.called(removal.id()));
     }
 

@@ -85,11 +85,11 @@ final class StepRepairs {
             return session.plan().steps().stream()
                     .map(Step::action)
                     .filter(other -> other.role() == Role.ARBITER)
-                    .flatMap(other -> Stream.ofNullable(other.starts()))
+                    .flatMap(other -> Stream.ofNullable(other.startedServer()))
                     .findFirst()
                     .map(arbiter -> new RestartServer(arbiter, Role.ARBITER));
         }
-        return Optional.ofNullable(action.starts() != null ? action.starts() : action.restarts())
+        return Optional.ofNullable(action.startedServer() != null ? action.startedServer() : action.restartedServer())
                 .map(server -> new RestartServer(server, Objects.requireNonNullElse(action.role(), Role.SERVER)));
     }
 
@@ -118,7 +118,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.RESTART_SERVER, Repair.START_AGAIN);
+            return Policy.of(RepairKind.RESTART_SERVER, Repair.RESTART_STUCK_SERVER);
         }
 
         @Override
@@ -128,7 +128,7 @@ final class StepRepairs {
         }
 
         private boolean hasNotJoined(ClusterSnapshot snapshot) {
-            boolean hasMetaLeader = new MetaCondition.MetaLed().holds(snapshot);
+            boolean hasMetaLeader = new MetaCondition.MetaLeaderElected().holds(snapshot);
             if (awaitsFirstMetaLeader()) {
                 return !hasMetaLeader;
             }
@@ -165,7 +165,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.REPLACE_STALLED_LEADER, Repair.LEAD_ANEW);
+            return Policy.of(RepairKind.REPLACE_STALLED_LEADER, Repair.REPLACE_STALLED_LEADER);
         }
 
         @Override
@@ -191,7 +191,7 @@ final class StepRepairs {
         private boolean hasStalledReplica(StreamState stream, ServerName leader) {
             return stream.members().stream()
                     .filter(peer -> !peer.keepsUp())
-                    .flatMap(peer -> stream.copy(peer.name()).stream())
+                    .flatMap(peer -> stream.replicaOn(peer.name()).stream())
                     .map(replica -> List.of(StreamId.of(stream), leader, replica))
                     .anyMatch(key -> unchangedReplicas.hasLasted(
                             key, /* isTrue= */ true, StepWatchdog.REPLICATION_STALL_TIMEOUT));
@@ -291,7 +291,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.REELECT_LEADER, Repair.ELECT_ANEW);
+            return Policy.of(RepairKind.REELECT_LEADER, Repair.ADVANCE_RAFT_TERM);
         }
 
         @Override
@@ -324,7 +324,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.RESCALE_STREAM, Repair.REFILL);
+            return Policy.of(RepairKind.RESCALE_STREAM, Repair.RESCALE_STREAM);
         }
 
         @Override
@@ -349,7 +349,8 @@ final class StepRepairs {
         /** Scaling does not help while replicas are expected to be down, or while the stream needs an election. */
         private Optional<StreamState> findUnderReplicated(ClusterSnapshot snapshot) {
             return stream.in(snapshot)
-                    .filter(state -> step.action().away() == 0 && state.now().leader() != null)
+                    .filter(state -> step.action().unavailableReplicas() == 0
+                            && state.now().leader() != null)
                     .filter(state -> state.members().size() < step.action().awaitedReplicas())
                     .filter(state ->
                             state.members().stream().allMatch(peer -> peer.keepsUp() && isReachable(peer, snapshot)))
@@ -373,7 +374,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.RESEND_STREAM_CONFIG, Repair.TELL_MEMBERS);
+            return Policy.of(RepairKind.RESEND_STREAM_CONFIG, Repair.RESEND_STREAM_CONFIG);
         }
 
         @Override
@@ -403,7 +404,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.TRANSFER_TO_NEW_PEER, Repair.LEAD_ELSEWHERE);
+            return Policy.of(RepairKind.TRANSFER_TO_NEW_PEER, Repair.MOVE_LEADER_TO_NEW_PEER);
         }
 
         @Override
@@ -425,15 +426,16 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.RESCALE_CONSUMER, Repair.LEAD_CONSUMER);
+            return Policy.of(RepairKind.RESCALE_CONSUMER, Repair.RESCALE_CONSUMER);
         }
 
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             List<ConsumerState> stuck = stream.in(snapshot).stream()
                     .flatMap(state -> state.consumers().stream()
-                            .filter(consumer -> consumer.leaderless(peer -> isReachable(peer, snapshot))
-                                    || consumer.lacks(state.members().size())))
+                            .filter(consumer -> consumer.isLeaderless(peer -> isReachable(peer, snapshot))
+                                    || consumer.isUnderReplicated(
+                                            state.members().size())))
                     .toList();
             return stuck.isEmpty()
                     ? Optional.empty()

@@ -4,8 +4,8 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -116,7 +116,7 @@ final class StepWatchdog {
 
     /** Copying takes as long as the size of the stores requires, so it has no timeout. */
     private boolean isCopyingStores(CallStatus calls) {
-        return !step.action().copies().isEmpty() && calls.isInFlight();
+        return !step.action().serversToCopy().isEmpty() && calls.isInFlight();
     }
 
     private void checkRemovedServers(ClusterSnapshot snapshot) throws ApplyFailure {
@@ -149,8 +149,8 @@ final class StepWatchdog {
             return Optional.empty();
         }
         return stream.in(snapshot)
-                .flatMap(StreamState::ahead)
-                .map(replica -> "The leader of " + stream + " lacks messages that " + Messages.of(replica.server())
+                .flatMap(StreamState::findReplicaAheadOfLeader)
+                .map(replica -> "The leader of " + stream + " lacks messages that " + Messages.quote(replica.server())
                         + " has, and never takes them from it. First make that copy lead again: `stretchc plan"
                         + " refill`. Then run apply again: it continues with this step.");
     }
@@ -158,9 +158,9 @@ final class StepWatchdog {
     /** A replica that a precondition relies on is gone if its server has lost its disk since the plan was created. */
     private Optional<String> findLostReplica(ClusterSnapshot snapshot) {
         return conditions.unmetPreconditions(snapshot).stream()
-                .filter(condition -> condition.hopeless(snapshot))
+                .filter(condition -> condition.isUnsatisfiable(snapshot))
                 .findFirst()
-                .map(condition -> "It needs this: " + condition.sentence()
+                .map(condition -> "It needs this: " + condition.describe()
                         + ". That server has lost messages since the plan was made, and the stream has no leader to"
                         + " send them again. Make a new plan. It uses the copies that are left.");
     }
@@ -175,9 +175,9 @@ final class StepWatchdog {
     /** Only the operator can bring back a server that a precondition needs and that the step does not restart. */
     private void checkUnreachableServers(ClusterSnapshot snapshot) throws ApplyFailure {
         List<ServerName> unreachable = step.before().stream()
-                .flatMap(condition -> condition.answering().stream())
+                .flatMap(condition -> condition.reachableServers().stream())
                 .filter(server -> snapshot.server(server).isEmpty()
-                        && !server.equals(step.action().restarts()))
+                        && !server.equals(step.action().restartedServer()))
                 .distinct()
                 .toList();
         if (symptoms.hasLasted(Symptom.UNREACHABLE_SERVER, !unreachable.isEmpty(), UNREACHABLE_SERVER_TIMEOUT)) {

@@ -46,7 +46,7 @@ public final class StreamSettingConflicts {
         var conflicts = new ArrayList<String>();
         remaining.forEach((id, steps) -> id.in(snapshot)
                 .filter(stream -> stream.config().isKnown())
-                .ifPresent(stream -> conflicts.addAll(RecordedValues.conflicts(stream, steps, snapshot))));
+                .ifPresent(stream -> conflicts.addAll(RecordedValues.describeConflicts(stream, steps, snapshot))));
         return conflicts;
     }
 }

@@ -7,9 +7,9 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.JetStreamApi.Response;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
@@ -55,7 +55,7 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     /** Creates the call of an edit step. It refuses if a setting has neither the plan's old value nor its new one. */
     Optional<Call> edit(EditStream action, StreamSpec declared) {
         return updateCall(action.stream(), String.join(" ", action.settings()), config -> {
-            List<String> conflicts = action.conflictsIn(config);
+            List<String> conflicts = action.describeConflicts(config);
             if (!conflicts.isEmpty()) {
                 return Reply.refused("The plan is stale, and the stream was not updated: "
                         + String.join("; ", conflicts) + ". Create a new plan with `stretchc plan`.");
@@ -71,8 +71,8 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
 
     /** Plans of older stretchc versions name only the fields, and take the values from the topology. */
     private static List<StreamSettingChange> changesOf(EditStream action, StreamSpec declared, String config) {
-        if (!action.changes().isEmpty()) {
-            return action.changes();
+        if (!action.settingChanges().isEmpty()) {
+            return action.settingChanges();
         }
         boolean promotion = action.settings().contains(StreamRequest.MIRROR);
         return StreamEdit.changes(config, declared, List.of()).stream()
@@ -87,15 +87,15 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
         if (!response.isSuccess() || !config.isObject()) {
             return response.toReply();
         }
-        String updated = JsonText.line(config);
+        String updated = JsonText.toLine(config);
         List<String> unchanged = changes.stream()
                 .filter(change -> !change.isAppliedIn(updated))
                 .map(StreamSettingChange::setting)
                 .toList();
         return unchanged.isEmpty()
                 ? Reply.good("success")
-                : Reply.fatal(
-                        "The server answered without an error, but did not change " + Messages.all(unchanged) + ".");
+                : Reply.fatal("The server answered without an error, but did not change " + Messages.quoteAll(unchanged)
+                        + ".");
     }
 
     private Optional<Call> updateCall(StreamId id, String description, Update update) {
@@ -120,7 +120,7 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
         Response info = api.request(id.account(), subject("INFO", id), "");
         JsonNode config = info.reply().tree().path("config");
         if (config.isObject()) {
-            return update.apply(JsonText.line(config));
+            return update.apply(JsonText.toLine(config));
         }
         if (!new StreamCurrent(id, members, 0).holds(snapshot, stream)) {
             return update.apply(stream.config().json());

@@ -1,13 +1,13 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
-import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
+import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
+import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
@@ -84,10 +84,10 @@ final class UnplannedLosses {
             return List.of();
         }
         var withoutReplica = new HashSet<StreamId>();
-        plan.losses().stream().filter(l -> l.fate().gone()).forEach(l -> withoutReplica.add(l.id()));
+        plan.losses().stream().filter(l -> l.impact().hasNoSurvivor()).forEach(l -> withoutReplica.add(l.id()));
         List<String> standIns = plan.steps().stream()
-                .filter(s -> s.action().is(EXCLUDES_RETURN))
-                .flatMap(s -> Stream.ofNullable(s.action().starts()))
+                .filter(s -> s.action().is(PREVENTS_REJOIN))
+                .flatMap(s -> Stream.ofNullable(s.action().startedServer()))
                 .map(ServerName::peerId)
                 .toList();
         snapshot.streams().stream()
@@ -95,7 +95,7 @@ final class UnplannedLosses {
                 .forEach(s -> withoutReplica.add(StreamId.of(s)));
         plan.steps().forEach(s -> {
             StreamId stream = s.action().stream();
-            if (stream != null && s.action().is(MAKES_ANEW)) {
+            if (stream != null && s.action().is(RECREATES_STREAM)) {
                 withoutReplica.remove(stream);
             }
         });
@@ -103,7 +103,7 @@ final class UnplannedLosses {
                 .filter(s -> !hasLostQuorum(snapshot, s) && withoutReplica.contains(StreamId.of(s)))
                 .map(s -> s.account() + "/" + s.name())
                 .toList();
-        return recreated.isEmpty() ? List.of() : List.of(Messages.text("""
+        return recreated.isEmpty() ? List.of() : List.of(Messages.format("""
                 %s had no copy left. [It exists|They exist] again and [accepts|accept] writes, but all old messages are gone, unless you
                 restored them. `stretchc restore-stream` brings them back from a backup""", recreated));
     }

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.run;
 
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.Step;
@@ -24,7 +24,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
     String describeWait(ClusterSnapshot snapshot, CallStatus calls, Duration elapsed) {
         List<ServerName> unreachable = findUnreachableRequiredServers(snapshot);
         String partitionHint = unreachable.size() > 1
-                ? "; no answer from " + Messages.all(unreachable) + ", which may be cut off"
+                ? "; no answer from " + Messages.quoteAll(unreachable) + ", which may be cut off"
                 : "";
         return describe(conditions.awaited(snapshot, calls), snapshot)
                 + removedNameHint(snapshot, elapsed)
@@ -44,7 +44,8 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
         String lastReply = calls.lastReply().isEmpty()
                 ? ""
                 : " The last answer was: " + calls.lastReply().replaceAll("[.]$", "") + ".";
-        return "Step " + Messages.of(step.id()) + " was not done within " + elapsed.toSeconds() + " s: " + cause + "."
+        return "Step " + Messages.quote(step.id()) + " was not done within " + elapsed.toSeconds() + " s: " + cause
+                + "."
                 + unreachableServersHint(snapshot)
                 + step.action().hint()
                 + lastReply
@@ -54,7 +55,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
 
     /** Explains why a started server may not have joined yet. Any removal of its name happened before this step. */
     private String removedNameHint(ClusterSnapshot snapshot, Duration elapsed) {
-        ServerName started = step.action().starts();
+        ServerName started = step.action().startedServer();
         Duration remaining = REMOVED_NAME_BLOCK.minus(elapsed);
         boolean mayBeBlocked = started != null
                 && !remaining.isNegative()
@@ -73,13 +74,13 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
         if (unreachable.isEmpty()) {
             return "";
         }
-        return " The plan relies on " + Messages.all(unreachable) + ", but there is no answer from "
+        return " The plan relies on " + Messages.quoteAll(unreachable) + ", but there is no answer from "
                 + (unreachable.size() == 1 ? "it." : "them.");
     }
 
     /** These servers are the most likely cause of any wait. The preflight check names them in its own conditions. */
     private List<ServerName> findUnreachableRequiredServers(ClusterSnapshot snapshot) {
-        if (step.action().is(COUNTS_SERVERS)) {
+        if (step.action().is(CHECKS_REACHABILITY)) {
             return List.of();
         }
         return session.requiredServers().stream()
@@ -93,7 +94,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
         }
         return unmet.stream()
                 .limit(MAX_LISTED)
-                .map(condition -> condition.open(snapshot))
+                .map(condition -> condition.describeUnmet(snapshot))
                 .collect(Collectors.joining("; "));
     }
 }

@@ -34,11 +34,11 @@ record ElectionModel(
         for (ServerName voter : voters) {
             if (!meta.peers().contains(voter)) {
                 unknownVoters += world.removed().contains(voter) ? 0 : 1;
-            } else if (!meta.informed().contains(voter)) {
+            } else if (!meta.peersWithLog().contains(voter)) {
                 emptyPeers++;
-            } else if (supportsRescue && meta.rescue().containsKey(voter)) {
+            } else if (supportsRescue && meta.loweredQuorums().containsKey(voter)) {
                 rescuedPeers++;
-                lowestQuorum = Math.min(lowestQuorum, meta.rescue().getOrDefault(voter, lowestQuorum));
+                lowestQuorum = Math.min(lowestQuorum, meta.loweredQuorums().getOrDefault(voter, lowestQuorum));
             } else {
                 regularPeers++;
             }

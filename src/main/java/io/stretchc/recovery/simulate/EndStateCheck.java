@@ -1,12 +1,12 @@
 package io.stretchc.recovery.simulate;
 
-import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.simulate.ExpectedEndState.ServerGoal;
 import io.stretchc.recovery.steps.Action;
@@ -44,8 +44,8 @@ final class EndStateCheck extends SafetyCheck {
         if (expected.isTemporaryLoss()) {
             checkWritableStreamsStayWritable();
         } else {
-            if (!end.meta().rescue().isEmpty()) {
-                reportEndState("the quorum of " + end.meta().rescue().keySet() + " is still lowered");
+            if (!end.meta().loweredQuorums().isEmpty()) {
+                reportEndState("the quorum of " + end.meta().loweredQuorums().keySet() + " is still lowered");
             }
             end.streams().values().forEach(this::checkStream);
         }
@@ -54,10 +54,11 @@ final class EndStateCheck extends SafetyCheck {
     private void checkFailoverIsReversible() {
         for (step = 0; step < trace.completedSteps(); step++) {
             Action action = action();
-            if (action.is(EXCLUDES_RETURN)) {
+            if (action.is(PREVENTS_REJOIN)) {
                 report(
                         SafetyRule.BRIDGE,
-                        action.phrase() + " cannot be undone when site " + trace.lostSite() + " returns with its data");
+                        action.describe() + " cannot be undone when site " + trace.lostSite()
+                                + " returns with its data");
             }
         }
     }
@@ -69,7 +70,7 @@ final class EndStateCheck extends SafetyCheck {
     private void checkWritableStreamsStayWritable() {
         for (StreamGroup stream : trace.start().streams().values()) {
             StreamGroup streamAtEnd = end.streams().get(stream.id());
-            boolean wasWritable = stream.elects(trace.start().here());
+            boolean wasWritable = stream.canElectLeader(trace.start().here());
             if (wasWritable && (streamAtEnd == null || streamAtEnd.leader() == null)) {
                 report(
                         SafetyRule.END,
@@ -148,8 +149,8 @@ final class EndStateCheck extends SafetyCheck {
             reportEndState(end.meta().leader() + " leads the meta group");
         }
         for (StreamGroup stream : end.streams().values()) {
-            boolean hasQuorum = stream.elects(reachable);
-            if (drained.contains(stream.leader()) || (hasQuorum && !stream.elects(others))) {
+            boolean hasQuorum = stream.canElectLeader(reachable);
+            if (drained.contains(stream.leader()) || (hasQuorum && !stream.canElectLeader(others))) {
                 report(SafetyRule.END, stream.id(), stream.id() + " still needs one of " + drained);
             }
         }
@@ -162,7 +163,7 @@ final class EndStateCheck extends SafetyCheck {
      */
     private void checkStream(StreamGroup stream) {
         LossEntry entry = trace.losses().get(stream.id());
-        boolean hasNoReplica = entry != null && entry.fate().gone();
+        boolean hasNoReplica = entry != null && entry.impact().hasNoSurvivor();
         boolean isChangedByPlan =
                 trace.actions().stream().anyMatch(a -> stream.id().equals(a.stream()) && !a.is(MOVES_LEADER));
         if (hasNoReplica && trace.actions().stream().noneMatch(a -> stream.id().equals(a.stream()))) {
@@ -176,14 +177,14 @@ final class EndStateCheck extends SafetyCheck {
             return;
         }
         ExpectedEndState.StreamGoal goal = expected.streams().get(stream.id());
-        if (goal != null && (stream.replicas() != goal.replicas() || !Tag.same(stream.tags(), goal.tags()))) {
+        if (goal != null && (stream.replicas() != goal.replicas() || !Tag.areEquivalent(stream.tags(), goal.tags()))) {
             report(
                     SafetyRule.END,
                     stream.id(),
                     stream.id() + " should have " + goal.replicas() + " replicas with the tags " + goal.tags()
                             + ", but has " + stream.replicas() + " with " + stream.tags());
         }
-        boolean hasPeerThatMayStayDown = stream.copies().keySet().stream()
+        boolean hasPeerThatMayStayDown = stream.peers().keySet().stream()
                 .anyMatch(s -> !reachable.contains(s) && expected.servers().get(s) == ServerGoal.STAYS);
         long availableServers = reachable.stream()
                 .filter(s -> end.meta().peers().contains(s) && roleOf(s) != Role.ARBITER)
@@ -194,25 +195,25 @@ final class EndStateCheck extends SafetyCheck {
                 || (!isChangedByPlan && catchesUpByItself(stream))) {
             return;
         }
-        boolean areAllCurrent = reachable.containsAll(stream.copies().keySet())
-                && stream.copies().values().stream().distinct().count() == 1
-                && stream.copies().values().stream().noneMatch(c -> c.isEmpty());
-        if (stream.copies().size() != stream.replicas()
+        boolean areAllCurrent = reachable.containsAll(stream.peers().keySet())
+                && stream.peers().values().stream().distinct().count() == 1
+                && stream.peers().values().stream().noneMatch(c -> c.isEmpty());
+        if (stream.peers().size() != stream.replicas()
                 || !areAllCurrent
-                || stream.change() != StreamGroup.Change.NONE) {
-            List<ServerName> lacking = stream.copies().entrySet().stream()
+                || stream.change() != StreamGroup.PeerChange.NONE) {
+            List<ServerName> lacking = stream.peers().entrySet().stream()
                     .filter(c -> !reachable.contains(c.getKey())
                             || c.getValue().isEmpty()
-                            || !c.getValue().equals(stream.copies().get(stream.leader())))
+                            || !c.getValue().equals(stream.peers().get(stream.leader())))
                     .map(Map.Entry::getKey)
                     .toList();
             report(
                     SafetyRule.END,
                     stream.id(),
-                    stream.id() + " does not get " + Messages.count(stream.replicas(), "current replica")
+                    stream.id() + " does not get " + Messages.formatCount(stream.replicas(), "current replica")
                             + (lacking.isEmpty()
-                                    ? ", but " + stream.copies().size()
-                                    : ": " + Messages.all(lacking) + " would not run, or lack messages"));
+                                    ? ", but " + stream.peers().size()
+                                    : ": " + Messages.quoteAll(lacking) + " would not run, or lack messages"));
         }
     }
 
@@ -225,11 +226,11 @@ final class EndStateCheck extends SafetyCheck {
     /** A lagging replica catches up by itself if the stream had a leader and the same running peers from the start. */
     private boolean catchesUpByItself(StreamGroup stream) {
         StreamGroup before = trace.start().streams().get(stream.id());
-        SortedSet<ServerName> members = new TreeSet<>(stream.copies().keySet());
+        SortedSet<ServerName> members = new TreeSet<>(stream.peers().keySet());
         return before != null
                 && before.leader() != null
-                && before.change() == StreamGroup.Change.NONE
-                && members.equals(before.copies().keySet())
+                && before.change() == StreamGroup.PeerChange.NONE
+                && members.equals(before.peers().keySet())
                 && members.size() == stream.replicas()
                 && trace.start().here().containsAll(members)
                 && reachable.containsAll(members);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param retagged the servers that get their declared tags before the streams follow
  * @param streams the streams that get their declared placement and replicas; all others keep theirs
  * @param fullyReplicated which streams must have all of their replicas
- * @param holds the invariants that must hold
+ * @param invariants the invariants that must hold
  */
 public record ExpectedEndState(
         Scenario scenario,
@@ -32,7 +32,7 @@ public record ExpectedEndState(
         SortedSet<ServerName> retagged,
         SortedMap<StreamId, StreamGoal> streams,
         FullyReplicated fullyReplicated,
-        Expectation holds) {
+        Expectation invariants) {
     /** The state that a server must end in. */
     public enum ServerGoal {
         /** A reachable peer of the meta group. */

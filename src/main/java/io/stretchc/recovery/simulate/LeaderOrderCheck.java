@@ -27,12 +27,12 @@ final class LeaderOrderCheck {
                 return Optional.of(new Violation(
                         step,
                         SafetyRule.LEADERS_LAST,
-                        action.phrase() + " comes after "
-                                + plan.get(lastLeaderMove).action().phrase() + ", which may undo it"));
+                        action.describe() + " comes after "
+                                + plan.get(lastLeaderMove).action().describe() + ", which may undo it"));
             }
             boolean isFinalPlacement = action.stream() != null
                     || (!hasDepartingPeers(trace.before(traceStep), trace.expected())
-                            && !trace.before(traceStep).wouldAdmitRemovedNames(action.preferred()));
+                            && !trace.before(traceStep).wouldAdmitRemovedNames(action.preferredLeaders()));
             if (action.is(MOVES_LEADER)
                     && isFinalPlacement
                     && !allowsAnyLeader(action, trace.end())
@@ -56,8 +56,8 @@ final class LeaderOrderCheck {
         }
         Action action = plan.get(step).action();
         Action next = plan.get(step + 1).action();
-        return next.restarts() != null
-                ? !action.preferred().contains(next.restarts())
+        return next.restartedServer() != null
+                ? !action.preferredLeaders().contains(next.restartedServer())
                 : next.is(KEEPS_LEADER) && Objects.equals(next.stream(), action.stream());
     }
 
@@ -68,9 +68,10 @@ final class LeaderOrderCheck {
     private static boolean allowsAnyLeader(Action action, World end) {
         StreamGroup stream = end.stream(action.stream());
         if (action.stream() == null) {
-            return action.preferred().containsAll(end.meta().peers());
+            return action.preferredLeaders().containsAll(end.meta().peers());
         }
-        return stream == null || action.preferred().containsAll(stream.copies().keySet());
+        return stream == null
+                || action.preferredLeaders().containsAll(stream.peers().keySet());
     }
 
     /** Returns whether a running server has yet to leave the meta group. */

@@ -2,8 +2,8 @@ package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.LossEntry.Fate;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.plan.LossEntry.Impact;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
@@ -30,7 +30,7 @@ final class LossReportCheck extends SafetyCheck {
         for (StreamGroup stream : trace.start().streams().values()) {
             LossEntry entry = trace.losses().get(stream.id());
             // A reachable peer without a replica holds nothing, although it can vote.
-            SortedMap<ServerName, Copy> survivingReplicas = stream.replicasWithData(reachable);
+            SortedMap<ServerName, Replica> survivingReplicas = stream.replicasWithData(reachable);
             if (entry == null && survivingReplicas.size() < Quorum.of(Math.max(1, groupSize(stream)))) {
                 reportMismatch(stream.id() + " lost its majority, but the loss report does not name it");
             } else if (entry != null) {
@@ -40,13 +40,15 @@ final class LossReportCheck extends SafetyCheck {
         checkBackups();
     }
 
-    private void checkEntry(StreamGroup stream, SortedMap<ServerName, Copy> survivingReplicas, LossEntry entry) {
-        Fate actual = Fate.of(survivingReplicas.size(), groupSize(stream));
-        if (entry.fate() != actual && !matchesBackup(entry, actual)) {
-            reportMismatch("the loss report says " + entry.fate() + " of " + stream.id() + ", but it is " + actual);
+    private void checkEntry(StreamGroup stream, SortedMap<ServerName, Replica> survivingReplicas, LossEntry entry) {
+        Impact actual = Impact.of(survivingReplicas.size(), groupSize(stream));
+        if (entry.impact() != actual && !matchesBackup(entry, actual)) {
+            reportMismatch("the loss report says " + entry.impact() + " of " + stream.id() + ", but it is " + actual);
         }
-        long highestSequence =
-                survivingReplicas.values().stream().mapToLong(Copy::last).max().orElse(0);
+        long highestSequence = survivingReplicas.values().stream()
+                .mapToLong(Replica::lastSequence)
+                .max()
+                .orElse(0);
         if (entry.lastSequence() > highestSequence) {
             reportMismatch("the loss report promises " + stream.id() + " up to " + entry.lastSequence()
                     + ", but survivors hold it up to " + highestSequence);
@@ -54,9 +56,9 @@ final class LossReportCheck extends SafetyCheck {
     }
 
     /** If a stream is gone with its configuration, only its backup shows how many replicas it had. */
-    private static boolean matchesBackup(LossEntry entry, Fate actual) {
+    private static boolean matchesBackup(LossEntry entry, Impact actual) {
         Backup backup = entry.backup();
-        return backup != null && actual.gone() && entry.fate() == Fate.of(0, backup.replicas());
+        return backup != null && actual.hasNoSurvivor() && entry.impact() == Impact.of(0, backup.replicas());
     }
 
     /** The steps and the loss report must agree on the streams that are restored from backups. */
@@ -84,7 +86,7 @@ final class LossReportCheck extends SafetyCheck {
 
     /** Returns the number of replicas that the quorum of a stream is measured against. */
     private static int groupSize(StreamGroup stream) {
-        return Math.max(stream.copies().size(), stream.replicas());
+        return Math.max(stream.peers().size(), stream.replicas());
     }
 
     private void reportMismatch(String sentence) {

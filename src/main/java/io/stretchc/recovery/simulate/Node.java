@@ -27,7 +27,7 @@ public record Node(
         String processId,
         String configLoadTime) {
     public Node {
-        tags = tags.stream().map(Tag::fold).toList();
+        tags = tags.stream().map(Tag::normalize).toList();
     }
 
     /** Creates a server that has not restarted since the start of the plan. */

@@ -11,7 +11,7 @@ public sealed interface Outcome {
     }
 
     /** Returns whether a plan can continue. */
-    default boolean fine() {
+    default boolean isSuccess() {
         return reason().isEmpty();
     }
 

@@ -4,8 +4,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
 import io.stretchc.recovery.simulate.Outcome.Done;
 import io.stretchc.recovery.simulate.Outcome.Refused;
-import io.stretchc.recovery.simulate.StreamGroup.Change;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.simulate.StreamGroup.PeerChange;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ record PeerRemovalEffects(World world) {
         }
         World removed = after.afterElection();
         return new Done(
-                removed.mapStreams(s -> s.copies().containsKey(server) ? streamAfterRemoval(removed, s, server) : s));
+                removed.mapStreams(s -> s.peers().containsKey(server) ? streamAfterRemoval(removed, s, server) : s));
     }
 
     /**
@@ -45,31 +45,32 @@ record PeerRemovalEffects(World world) {
         if (world.generation() == Generation.RESCUE) {
             return dropPeerAndRefill(after, stream, removed);
         }
-        if (stream.elects(world.here())) {
+        if (stream.canElectLeader(world.here())) {
             // Without a matching server, up to 2.11 keep the removed peer listed (2.11.17). 2.12.15 drops it, and
             // then refuses every update with 400/10124.
-            StreamGroup unreplaced =
-                    world.generation() == Generation.EVERY_VOTE ? stream : stream.withoutPeer(removed, Change.STUCK);
+            StreamGroup unreplaced = world.generation() == Generation.EVERY_VOTE
+                    ? stream
+                    : stream.withoutPeer(removed, PeerChange.STUCK);
             return replacePeer(after, stream, removed).orElse(unreplaced);
         }
         if (stream.replicasWithData(world.here()).isEmpty()) {
             return replacePeer(after, stream, removed).orElse(stream);
         }
-        return stream.withPeers(stream.copies(), null, Change.STUCK);
+        return stream.withPeers(stream.peers(), null, PeerChange.STUCK);
     }
 
     /** Gives the place of the removed peer to a matching server; empty if one is needed and none matches. */
     private static Optional<StreamGroup> replacePeer(World after, StreamGroup stream, ServerName removed) {
         StreamGroup remaining = stream.withoutPeer(removed, stream.change());
-        Set<ServerName> members = remaining.copies().keySet();
+        Set<ServerName> members = remaining.peers().keySet();
         if (members.size() >= stream.replicas()) {
             return Optional.of(remaining);
         }
-        boolean isMoving = stream.change() == Change.FILLING;
+        boolean isMoving = stream.change() == PeerChange.FILLING;
         return after.choosePeers(members, stream.tags(), members.size() + 1).stream()
                 .filter(s -> !members.contains(s))
                 .min(Comparator.naturalOrder())
-                .map(s -> remaining.withAddedPeers(List.of(s), isMoving ? Change.FILLING : Change.REPLACING));
+                .map(s -> remaining.withAddedPeers(List.of(s), isMoving ? PeerChange.FILLING : PeerChange.REPLACING));
     }
 
     /**
@@ -78,14 +79,14 @@ record PeerRemovalEffects(World world) {
      */
     private static StreamGroup dropPeerAndRefill(World after, StreamGroup stream, ServerName removed) {
         StreamGroup remaining = stream.withoutPeer(removed, stream.change());
-        Set<ServerName> members = remaining.copies().keySet();
+        Set<ServerName> members = remaining.peers().keySet();
         if (!after.here().containsAll(members)) {
             return remaining;
         }
         List<ServerName> chosen = after.choosePeers(members, stream.tags(), stream.replicas());
-        boolean wasStuck = stream.change() == Change.STUCK || members.isEmpty();
+        boolean wasStuck = stream.change() == PeerChange.STUCK || members.isEmpty();
         boolean full = wasStuck ? chosen.size() == stream.replicas() : chosen.containsAll(members);
-        StreamGroup now = remaining.withAddedPeers(full ? chosen : List.of(), Change.NONE);
-        return now.copies().containsValue(Copy.BLANK) ? now.withAddedPeers(List.of(), Change.FILLING) : now;
+        StreamGroup now = remaining.withAddedPeers(full ? chosen : List.of(), PeerChange.NONE);
+        return now.peers().containsValue(Replica.EMPTY) ? now.withAddedPeers(List.of(), PeerChange.FILLING) : now;
     }
 }

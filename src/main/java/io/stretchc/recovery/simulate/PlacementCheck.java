@@ -17,7 +17,7 @@ final class PlacementCheck extends SafetyCheck {
     @Override
     void check() {
         for (step = 0; step < trace.completedSteps(); step++) {
-            ServerName retagged = action().retags();
+            ServerName retagged = action().retaggedServer();
             if (retagged != null) {
                 checkRetagging(retagged);
             }
@@ -48,7 +48,7 @@ final class PlacementCheck extends SafetyCheck {
         }
         for (StreamGroup stream :
                 (isTopologyChange ? judged : before()).streams().values()) {
-            if (stream.copies().containsKey(server)
+            if (stream.peers().containsKey(server)
                     && before.tags().containsAll(stream.tags())
                     && !after.tags().containsAll(stream.tags())) {
                 reportOnce(
@@ -74,7 +74,7 @@ final class PlacementCheck extends SafetyCheck {
                         SafetyRule.UNIQUE,
                         s.id(),
                         s.id() + " would have two replicas with the same unique tag: "
-                                + s.copies().keySet());
+                                + s.peers().keySet());
             }
         }
     }
@@ -91,12 +91,12 @@ final class PlacementCheck extends SafetyCheck {
         World world = after();
         for (StreamGroup start : trace.start().streams().values()) {
             StreamGroup current = world.streams().get(start.id());
-            boolean wasWritable = start.elects(reachableAtStart);
-            if (wasWritable && (current == null || !current.elects(world.here()))) {
+            boolean wasWritable = start.canElectLeader(reachableAtStart);
+            if (wasWritable && (current == null || !current.canElectLeader(world.here()))) {
                 reportOnce(
                         SafetyRule.WORSE,
                         start.id(),
-                        start.id() + " accepted writes at the beginning, but does not after " + action().phrase());
+                        start.id() + " accepted writes at the beginning, but does not after " + action().describe());
             }
         }
     }
@@ -132,7 +132,7 @@ final class PlacementCheck extends SafetyCheck {
     }
 
     private static Stream<Node> peerNodes(World world, StreamGroup stream) {
-        return stream.copies().keySet().stream()
+        return stream.peers().keySet().stream()
                 .flatMap(n -> Stream.ofNullable(world.nodes().get(n)));
     }
 }

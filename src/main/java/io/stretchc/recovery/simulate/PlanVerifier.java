@@ -1,7 +1,7 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -70,8 +70,8 @@ public final class PlanVerifier {
 
     private static Refusal refusalOf(World start, Plan plan, Violation violation) {
         StatePrecondition cause = findCause(start, plan, violation).orElseThrow();
-        String problem = "The plan to " + Messages.of(plan.scenario().title())
-                + " could not be carried out to its end: " + Messages.sentence(violation.sentence()) + ". "
+        String problem = "The plan to " + Messages.quote(plan.scenario().title())
+                + " could not be carried out to its end: " + Messages.sanitizeSentence(violation.sentence()) + ". "
                 + cause.problem();
         return new Refusal(Refusal.Reason.UNPROVED, problem, cause.remedy());
     }

@@ -13,7 +13,7 @@ public record Proof(List<Violation> violations, int prefixes) {
     public Proof {
         violations = violations.stream()
                 .sorted(Comparator.comparingInt(Violation::step)
-                        .thenComparing(Violation::law)
+                        .thenComparing(Violation::rule)
                         .thenComparing(Violation::sentence))
                 .distinct()
                 .toList();

@@ -1,12 +1,12 @@
 package io.stretchc.recovery.simulate;
 
-import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_STREAM_QUORUM;
-import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
-import static io.stretchc.recovery.steps.Trait.SPARES_OLDER_SERVERS;
+import static io.stretchc.recovery.steps.Trait.COMPATIBLE_WITH_OLDER_SERVERS;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_WITHOUT_STREAM_QUORUM;
+import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Upgrades;
@@ -33,37 +33,37 @@ final class ReplicaSafetyCheck extends SafetyCheck {
     }
 
     private void checkAction(Action action, World world) {
-        ServerName leaving = world.nameOf(action.leavesMetaGroup());
+        ServerName leaving = world.nameOf(action.removedMetaPeer());
         if (leaving != null) {
             world.streams().values().forEach(s -> checkEviction(s, leaving, world));
             world.streams().values().forEach(s -> checkDataHolderStays(s, leaving, world, action));
             world.streams().values().forEach(s -> checkStreamDoesNotReturnEmpty(s, leaving));
         }
         StreamGroup stream = world.stream(action.stream());
-        ServerName replaced = world.nameOf(action.leavesStream());
+        ServerName replaced = world.nameOf(action.removedStreamPeer());
         if (stream != null && replaced != null) {
             checkEviction(stream, replaced, world);
             checkDataHolderStays(stream, replaced, world, action);
         }
-        ServerName restarted = action.restarts();
+        ServerName restarted = action.restartedServer();
         if (restarted != null) {
             checkQuorumDuringRestart(restarted, world);
-            if (!action.is(SPARES_OLDER_SERVERS)) {
+            if (!action.is(COMPATIBLE_WITH_OLDER_SERVERS)) {
                 checkVersionCompatibility(restarted);
             }
         }
-        ServerName stopped = action.stops();
+        ServerName stopped = action.stoppedServer();
         if (stopped != null) {
             world.streams().values().forEach(s -> checkDataHolderStays(s, stopped, world, action));
         }
         if (stream != null
-                && action.is(FORCES_WITHOUT_STREAM_QUORUM)
-                && !stream.elects(world.here())
+                && action.is(OVERRIDES_WITHOUT_STREAM_QUORUM)
+                && !stream.canElectLeader(world.here())
                 && !trace.reportsLossOf(stream)) {
             report(
                     SafetyRule.EVICTION,
                     stream.id(),
-                    action.phrase() + " gives up copies that are out of reach, but the loss report does not say so");
+                    action.describe() + " gives up copies that are out of reach, but the loss report does not say so");
         }
     }
 
@@ -77,8 +77,8 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
         for (StreamGroup stream : world.streams().values()) {
             boolean needsOtherPeers =
-                    stream.copies().containsKey(server) && stream.copies().size() > 2;
-            if (needsOtherPeers && stream.leader() != null && !stream.elects(others)) {
+                    stream.peers().containsKey(server) && stream.peers().size() > 2;
+            if (needsOtherPeers && stream.leader() != null && !stream.canElectLeader(others)) {
                 report(
                         SafetyRule.RESTART,
                         "without " + server + " " + stream.id() + " has no quorum, while it is restarted");
@@ -94,7 +94,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
         after().nodes().values().stream()
                 .filter(n -> after().here().contains(n.name()))
-                .filter(n -> !Upgrades.runTogether(n.version(), newNode.version()))
+                .filter(n -> !Upgrades.areCompatible(n.version(), newNode.version()))
                 .findFirst()
                 .ifPresent(other -> report(
                         SafetyRule.RELEASES,
@@ -104,18 +104,18 @@ final class ReplicaSafetyCheck extends SafetyCheck {
 
     /** A replica may be given up only if a quorum of others has its messages, or the loss report names the stream. */
     private void checkEviction(StreamGroup stream, ServerName server, World world) {
-        Copy replica = stream.copies().get(server);
+        Replica replica = stream.peers().get(server);
         if (replica == null || replica.isEmpty() || trace.reportsLossOf(stream)) {
             return;
         }
         SortedSet<ServerName> reachable = world.here();
         long safeReplicas = stream.replicasWithData(reachable).entrySet().stream()
                 .filter(e -> !e.getKey().equals(server))
-                .filter(e -> replica.equals(Copy.UNSEEN) || e.getValue().compareTo(replica) >= 0)
+                .filter(e -> replica.equals(Replica.UNKNOWN) || e.getValue().compareTo(replica) >= 0)
                 .count();
         int needed = reachable.contains(server)
                 ? Quorum.of(stream.replicas())
-                : Quorum.of(stream.copies().size());
+                : Quorum.of(stream.peers().size());
         if (safeReplicas < Math.max(1, needed)) {
             report(
                     SafetyRule.EVICTION,
@@ -129,8 +129,9 @@ final class ReplicaSafetyCheck extends SafetyCheck {
     private void checkStreamDoesNotReturnEmpty(StreamGroup before, ServerName server) {
         World after = after();
         StreamGroup streamAfter = after.streams().get(before.id());
-        boolean electsEmpty =
-                streamAfter != null && !before.elects(before().here()) && streamAfter.canElectEmptyLeader(after.here());
+        boolean electsEmpty = streamAfter != null
+                && !before.canElectLeader(before().here())
+                && streamAfter.canElectEmptyLeader(after.here());
         if (electsEmpty && trace.actions().stream().skip(step).anyMatch(a -> isRecreationOf(a, before))) {
             reportOnce(
                     SafetyRule.EMPTY,
@@ -141,26 +142,26 @@ final class ReplicaSafetyCheck extends SafetyCheck {
     }
 
     private static boolean isRecreationOf(Action action, StreamGroup stream) {
-        return action.is(MAKES_ANEW) && stream.id().equals(action.stream());
+        return action.is(RECREATES_STREAM) && stream.id().equals(action.stream());
     }
 
     private void checkDataHolderStays(StreamGroup stream, ServerName server, World world, Action action) {
-        Copy replica = stream.copies().getOrDefault(server, Copy.BLANK);
+        Replica replica = stream.peers().getOrDefault(server, Replica.EMPTY);
         SortedSet<ServerName> reachable = world.here();
-        boolean hasEmptyPeers = stream.copies().entrySet().stream()
+        boolean hasEmptyPeers = stream.peers().entrySet().stream()
                 .anyMatch(e -> reachable.contains(e.getKey()) && e.getValue().isEmpty());
         if (reachable.contains(server) && !replica.isEmpty() && hasEmptyPeers) {
             report(
                     SafetyRule.HOLDER,
                     stream.id(),
-                    action.phrase() + " removes a copy of " + stream.id() + " while blank members of it exist");
+                    action.describe() + " removes a copy of " + stream.id() + " while blank members of it exist");
         }
     }
 
     private void checkMessagesSurvive(World world) {
         SortedSet<ServerName> reachable = world.here();
         for (StreamGroup stream : world.streams().values()) {
-            Optional<Copy> fullestNow = findFullestReplica(stream, reachable);
+            Optional<Replica> fullestNow = findFullestReplica(stream, reachable);
             if (fullestNow.isEmpty()
                     && stream.canElectEmptyLeader(reachable)
                     && hasUnreachableDataHolder(stream, world)) {
@@ -171,25 +172,25 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                                 + " while those that hold its messages are away");
             }
             StreamGroup start = trace.start().streams().get(stream.id());
-            Optional<Copy> fullestAtStart = start == null
+            Optional<Replica> fullestAtStart = start == null
                     ? Optional.empty()
                     : findFullestReplica(start, trace.start().here());
             if (fullestAtStart.isPresent()
-                    && fullestAtStart.get().last() > 0
+                    && fullestAtStart.get().lastSequence() > 0
                     && (fullestNow.isEmpty() || fullestNow.get().compareTo(fullestAtStart.get()) < 0)) {
                 reportOnce(
                         SafetyRule.DATA,
                         stream.id(),
                         "a survivor held " + stream.id() + " up to "
-                                + fullestAtStart.get().last() + ", and after "
-                                + action().phrase() + " no running server does");
+                                + fullestAtStart.get().lastSequence() + ", and after "
+                                + action().describe() + " no running server does");
             }
         }
     }
 
     /** Returns whether an unreachable server that was not attested lost has a replica with messages. */
     private static boolean hasUnreachableDataHolder(StreamGroup stream, World world) {
-        return stream.copies().entrySet().stream()
+        return stream.peers().entrySet().stream()
                 .filter(e -> !e.getValue().isEmpty() && !world.here().contains(e.getKey()))
                 .anyMatch(e -> {
                     Node node = world.nodes().get(e.getKey());
@@ -198,7 +199,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 });
     }
 
-    private static Optional<Copy> findFullestReplica(StreamGroup stream, SortedSet<ServerName> reachable) {
+    private static Optional<Replica> findFullestReplica(StreamGroup stream, SortedSet<ServerName> reachable) {
         return stream.replicasWithData(reachable).values().stream().max(Comparator.naturalOrder());
     }
 }

@@ -2,7 +2,7 @@ package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.Action;
 import java.util.List;
 import java.util.Map;
@@ -32,15 +32,15 @@ final class ResumabilityCheck extends SafetyCheck {
             boolean isBackOnTrack = false;
             for (int repeatedStep = 0; repeatedStep < trace.completedSteps() && !isBackOnTrack; repeatedStep++) {
                 Action action = trace.actions().get(repeatedStep);
-                Outcome outcome = Effects.of(action, world);
-                if (outcome.fine()) {
+                Outcome outcome = ActionEffects.apply(action, world);
+                if (outcome.isSuccess()) {
                     world = outcome.world();
                 } else if (repeatedStep >= step) {
                     report(
                             SafetyRule.SAME_END,
                             action().stream(),
                             "after an interruption behind "
-                                    + action().phrase() + ", " + action.phrase() + " fails: "
+                                    + action().describe() + ", " + action.describe() + " fails: "
                                     + outcome.reason());
                     return;
                 }
@@ -53,7 +53,7 @@ final class ResumabilityCheck extends SafetyCheck {
                 report(
                         SafetyRule.SAME_END,
                         action().stream(),
-                        "after an interruption behind " + action().phrase() + " the plan ends in another state");
+                        "after an interruption behind " + action().describe() + " the plan ends in another state");
                 return;
             }
         }
@@ -62,12 +62,12 @@ final class ResumabilityCheck extends SafetyCheck {
     /** The meta leader chooses freely among matching servers, so every stream is put on the first ones to compare. */
     private static World withCanonicalPlacement(World world) {
         return world.mapStreams(s -> {
-            var copies = new TreeMap<>(s.copies());
+            var copies = new TreeMap<>(s.peers());
             copies.keySet()
                     .removeIf(n -> world.here().contains(n)
                             && Tag.matches(
                                     Objects.requireNonNull(world.nodes().get(n)).tags(), s.tags()));
-            List<Copy> held = s.copies().entrySet().stream()
+            List<Replica> held = s.peers().entrySet().stream()
                     .filter(e -> !copies.containsKey(e.getKey()))
                     .map(Map.Entry::getValue)
                     .toList();
@@ -82,9 +82,10 @@ final class ResumabilityCheck extends SafetyCheck {
     /** Drops what may differ between two runs: the leaders, which are random, and the peers that have restarted. */
     private static World withoutLeaders(World world) {
         Meta meta = world.meta();
-        var running = new TreeSet<>(meta.informed());
+        var running = new TreeSet<>(meta.peersWithLog());
         running.retainAll(world.here());
-        return world.with(new Meta(meta.peers(), meta.size(), running, meta.rescue(), /* rescued= */ false, null))
+        return world.with(
+                        new Meta(meta.peers(), meta.size(), running, meta.loweredQuorums(), /* rescued= */ false, null))
                 .mapStreams(s -> s.withLeader(null))
                 .clearRestartedMembers();
     }

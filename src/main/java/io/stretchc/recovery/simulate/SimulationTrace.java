@@ -33,8 +33,8 @@ record SimulationTrace(
         worlds.add(start);
         Violation failure = null;
         for (int step = 0; step < actions.size() && failure == null; step++) {
-            Outcome outcome = Effects.of(actions.get(step), worlds.get(step));
-            if (outcome.fine()) {
+            Outcome outcome = ActionEffects.apply(actions.get(step), worlds.get(step));
+            if (outcome.isSuccess()) {
                 worlds.add(outcome.world());
             } else {
                 failure = new Violation(step, SafetyRule.WORKS, actions.get(step).stream(), outcome.reason());
@@ -67,7 +67,7 @@ record SimulationTrace(
     /** Returns whether the loss report says that replicas of the stream are given up. */
     boolean reportsLossOf(StreamGroup stream) {
         LossEntry entry = losses.get(stream.id());
-        return entry != null && !entry.fate().weaker();
+        return entry != null && !entry.impact().isReducedRedundancy();
     }
 
     /** Returns the site that is unreachable throughout the plan; null if there is none. */

@@ -43,7 +43,7 @@ public final class Simulator {
     }
 
     static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario) {
-        ExpectedEndState expected = ScenarioTarget.of(start, scenario);
+        ExpectedEndState expected = ExpectedEndStates.of(start, scenario);
         // Servers that are to become peers again were removed. The plan must not rely on that being forgotten.
         List<ServerName> expectedPeers = expected.servers().keySet().stream()
                 .filter(server -> expected.servers().get(server) == ExpectedEndState.ServerGoal.RUNS)

@@ -24,7 +24,7 @@ final class SplitBrainCheck extends SafetyCheck {
 
     @Override
     void check() {
-        if (trace.lostSite() == null || !trace.start().meta().rescue().isEmpty()) {
+        if (trace.lostSite() == null || !trace.start().meta().loweredQuorums().isEmpty()) {
             checkWorld(trace.start());
             violations.clear(); // each subject is reported once, so these stay unreported
         }
@@ -53,7 +53,9 @@ final class SplitBrainCheck extends SafetyCheck {
         }
         for (Map.Entry<StreamId, StreamGroup> entry : world.streams().entrySet()) {
             StreamGroup before = trace.start().streams().get(entry.getKey());
-            if (before != null && before.elects(partitioned) && entry.getValue().elects(reachable)) {
+            if (before != null
+                    && before.canElectLeader(partitioned)
+                    && entry.getValue().canElectLeader(reachable)) {
                 reportOnce(
                         SafetyRule.SPLIT,
                         entry.getKey(),

@@ -114,7 +114,7 @@ enum StatePrecondition {
     /** Returns the first unmet precondition that explains a violation; empty if the violation is a bug. */
     static Optional<StatePrecondition> findCause(World start, Scenario scenario, Violation violation) {
         return Arrays.stream(values())
-                .filter(precondition -> precondition.affectedRules.contains(violation.law()))
+                .filter(precondition -> precondition.affectedRules.contains(violation.rule()))
                 .filter(precondition -> precondition.isUnmet(start, scenario, violation))
                 .findFirst();
     }
@@ -130,8 +130,8 @@ enum StatePrecondition {
                         && stream.replicasWithData(start.declared().servers()).isEmpty();
             case PLACEMENT_HAS_ENOUGH_SERVERS ->
                 stream != null && countMatchingServers(start, stream) < stream.replicas();
-            case STREAM_HAS_ALL_PEERS -> stream != null && stream.copies().size() < stream.replicas();
-            case STREAM_IS_NOT_MOVING -> stream != null && stream.copies().size() > stream.replicas();
+            case STREAM_HAS_ALL_PEERS -> stream != null && stream.peers().size() < stream.replicas();
+            case STREAM_IS_NOT_MOVING -> stream != null && stream.peers().size() > stream.replicas();
             case REACHABLE_PEERS_HAVE_A_REPLICA -> stream != null && hasEmptyReachablePeer(start, stream);
             case STREAM_HAS_A_LEADER ->
                 scenario instanceof Scenario.Refill && stream != null && stream.leader() == null;
@@ -160,12 +160,12 @@ enum StatePrecondition {
 
     private static boolean hasEmptyReachablePeer(World start, StreamGroup stream) {
         return start.here().stream()
-                .anyMatch(
-                        server -> StreamGroup.Copy.BLANK.equals(stream.copies().get(server)));
+                .anyMatch(server ->
+                        StreamGroup.Replica.EMPTY.equals(stream.peers().get(server)));
     }
 
     private static boolean hasPeerOutsideMetaGroup(World start, StreamGroup stream) {
-        return !start.meta().peers().containsAll(stream.copies().keySet());
+        return !start.meta().peers().containsAll(stream.peers().keySet());
     }
 
     private static boolean expectsAllPeersToRun(Scenario scenario) {
@@ -192,7 +192,7 @@ enum StatePrecondition {
             return true;
         }
         return start.streams().values().stream()
-                .filter(stream -> stream.copies().size() >= 3)
-                .anyMatch(stream -> stream.elects(reachable) && !stream.elects(others));
+                .filter(stream -> stream.peers().size() >= 3)
+                .anyMatch(stream -> stream.canElectLeader(reachable) && !stream.canElectLeader(others));
     }
 }

@@ -1,14 +1,14 @@
 package io.stretchc.recovery.simulate;
 
-import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
-import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
+import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.simulate.Projection.DeadPeerStatus;
+import io.stretchc.recovery.simulate.SnapshotProjection.DeadPeerStatus;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
@@ -40,7 +40,7 @@ final class StepConditionCheck extends SafetyCheck {
     private void checkStep(Step step, World before, World after) {
         boolean isSkipped =
                 !step.after().isEmpty() && unmet(step, step.after(), before).isEmpty();
-        boolean isCalled = step.after().isEmpty() || step.action().is(CALLED_IN_ANY_CASE);
+        boolean isCalled = step.after().isEmpty() || step.action().is(NEVER_SKIPPED);
         if (isCalled || !isSkipped) {
             reportUnmet(SafetyRule.BEFORE, step, step.before(), before, "can never begin");
         }
@@ -53,15 +53,15 @@ final class StepConditionCheck extends SafetyCheck {
 
     /** Reports the conditions that never become true in a world, however long {@code apply} waits. */
     private void reportUnmet(SafetyRule rule, Step step, List<Condition> conditions, World after, String consequence) {
-        String prefix = step.action().phrase() + " " + consequence + ", because this never becomes true: ";
+        String prefix = step.action().describe() + " " + consequence + ", because this never becomes true: ";
         unmet(step, conditions, after.afterElection().settled())
-                .forEach(unmet -> report(rule, unmet.stream(), prefix + unmet.sentence()));
+                .forEach(unmet -> report(rule, unmet.stream(), prefix + unmet.describe()));
     }
 
     private void checkEffectIsObservable(Step step, World before, World after) {
-        String phrase = step.action().phrase();
+        String phrase = step.action().describe();
         if (step.after().isEmpty()) {
-            if (step.action().evidence() == Action.Evidence.REPLY) {
+            if (step.action().completionEvidence() == Action.CompletionEvidence.REPLY) {
                 report(SafetyRule.EFFECT, "nothing shows that " + phrase + " had its effect");
             }
             return;
@@ -99,14 +99,14 @@ final class StepConditionCheck extends SafetyCheck {
                 failure.put("if " + server + " does not answer", after.with(node.withState(Node.State.DOWN)));
             }
         }
-        for (SiteName site : action.lost()) {
+        for (SiteName site : action.lostSites()) {
             after.nodes().values().stream()
                     .filter(n -> site.equals(n.site()))
                     .forEach(n -> failure.put(
                             "if " + n.name() + " of site " + site + " answers",
                             after.withStartedServer(n.withState(Node.State.UP))));
         }
-        if (stream != null && (action.is(WAITS) || action.is(MAKES_ANEW))) {
+        if (stream != null && (action.is(WAITS) || action.is(RECREATES_STREAM))) {
             failure.put("if the stream has no leader", after.with(stream.withLeader(null)));
             if (mustHaveMessages(stream, action)) {
                 addWorldsWithLostMessages(failure, stream, after);
@@ -116,22 +116,23 @@ final class StepConditionCheck extends SafetyCheck {
     }
 
     private static void addWorldsWithLostMessages(Map<String, World> failure, StreamGroup stream, World after) {
-        for (ServerName member : stream.copies().keySet()) {
-            if (stream.copies().size() > 1 && after.here().contains(member)) {
+        for (ServerName member : stream.peers().keySet()) {
+            if (stream.peers().size() > 1 && after.here().contains(member)) {
                 failure.put("if " + member + " has no message", after.with(stream.withEmptyStoresOn(Set.of(member))));
             }
         }
         failure.put(
                 "if all messages are lost",
-                after.with(stream.withEmptyStoresOn(stream.copies().keySet())));
+                after.with(stream.withEmptyStoresOn(stream.peers().keySet())));
     }
 
     /** Returns a server that could win the election instead of the preferred ones. */
     private static Optional<ServerName> findOtherLeader(Action action, World world, @Nullable StreamGroup stream) {
         Set<ServerName> members =
-                stream == null ? world.meta().peers() : stream.copies().keySet();
+                stream == null ? world.meta().peers() : stream.peers().keySet();
         return members.stream()
-                .filter(m -> world.here().contains(m) && !action.preferred().contains(m))
+                .filter(m ->
+                        world.here().contains(m) && !action.preferredLeaders().contains(m))
                 .findFirst();
     }
 
@@ -143,14 +144,14 @@ final class StepConditionCheck extends SafetyCheck {
             return true;
         }
         return start != null
-                && !action.is(MAKES_ANEW)
-                && start.copies().entrySet().stream()
+                && !action.is(RECREATES_STREAM)
+                && start.peers().entrySet().stream()
                         .anyMatch(e ->
-                                reachable.contains(e.getKey()) && e.getValue().last() > 0);
+                                reachable.contains(e.getKey()) && e.getValue().lastSequence() > 0);
     }
 
     private static ClusterSnapshot snapshotOf(World world) {
-        return Projection.of(world, "cluster");
+        return SnapshotProjection.of(world, "cluster");
     }
 
     /** Ignores the conditions of a cluster-wide step that concern streams of other batches. */
@@ -162,7 +163,7 @@ final class StepConditionCheck extends SafetyCheck {
         if (conditions.isEmpty()) {
             return List.of();
         }
-        ClusterSnapshot snapshot = Projection.of(world, conditions, deadPeerStatus);
+        ClusterSnapshot snapshot = SnapshotProjection.of(world, conditions, deadPeerStatus);
         return conditions.stream()
                 .filter(c -> c.stream() == null
                         || step.action().stream() != null

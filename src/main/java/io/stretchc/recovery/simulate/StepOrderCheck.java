@@ -3,13 +3,13 @@ package io.stretchc.recovery.simulate;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
-import static io.stretchc.recovery.steps.Trait.FORCES;
-import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_META_LEADER;
-import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_STREAM_QUORUM;
-import static io.stretchc.recovery.steps.Trait.LAPSES;
+import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_UNREACHABLE;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_WITHOUT_META_LEADER;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_WITHOUT_STREAM_QUORUM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.compiler.resolve.Role;
@@ -45,8 +45,9 @@ final class StepOrderCheck extends SafetyCheck {
 
     private void checkStartsWithCensus() {
         boolean startsWithCensus = !trace.actions().isEmpty()
-                && trace.actions().get(0).is(COUNTS_SERVERS)
-                && (trace.lostSite() == null || trace.actions().get(0).lost().contains(trace.lostSite()));
+                && trace.actions().get(0).is(CHECKS_REACHABILITY)
+                && (trace.lostSite() == null
+                        || trace.actions().get(0).lostSites().contains(trace.lostSite()));
         if (!startsWithCensus) {
             report(
                     SafetyRule.CENSUS,
@@ -61,27 +62,29 @@ final class StepOrderCheck extends SafetyCheck {
         if (site != null && !world.attested().contains(site) && forcesQuorum(action, world)) {
             report(
                     SafetyRule.ATTESTATION,
-                    "nobody has attested that site " + site + " is gone, but " + action.phrase()
+                    "nobody has attested that site " + site + " is gone, but " + action.describe()
                             + " relies on that: if the site is only cut off, both sides go on");
         }
     }
 
     /** Returns the unreachable site that an action would give up; null if there is none. */
     private static @Nullable SiteName findAbandonedSite(Action action, World world) {
-        ServerName leaving = world.nameOf(action.leavesMetaGroup());
+        ServerName leaving = world.nameOf(action.removedMetaPeer());
         if (leaving != null) {
             Node node = world.nodes().get(leaving);
             SiteName site = node == null ? null : node.site();
             return site != null && world.cuts().contains(site) ? site : null;
         }
-        return action.is(LAPSES) && !world.cuts().isEmpty() ? world.cuts().first() : null;
+        return action.is(EXPIRES) && !world.cuts().isEmpty() ? world.cuts().first() : null;
     }
 
     private static boolean forcesQuorum(Action action, World world) {
         StreamGroup stream = world.stream(action.stream());
-        return action.is(FORCES)
-                || (action.is(FORCES_WITHOUT_META_LEADER) && world.meta().leader() == null)
-                || (action.is(FORCES_WITHOUT_STREAM_QUORUM) && stream != null && !stream.elects(world.here()));
+        return action.is(OVERRIDES_UNREACHABLE)
+                || (action.is(OVERRIDES_WITHOUT_META_LEADER) && world.meta().leader() == null)
+                || (action.is(OVERRIDES_WITHOUT_STREAM_QUORUM)
+                        && stream != null
+                        && !stream.canElectLeader(world.here()));
     }
 
     /**
@@ -97,17 +100,17 @@ final class StepOrderCheck extends SafetyCheck {
             World world = before();
             StreamId id = action.stream();
             if (id != null && action.is(WAITS)) {
-                if (action.away() > countUnreachablePeers(id, world)) {
+                if (action.unavailableReplicas() > countUnreachablePeers(id, world)) {
                     reportTooEarly(action, "it skips members that run, or do not exist");
-                } else if (action.away() > 0 && moving.contains(id)) {
+                } else if (action.unavailableReplicas() > 0 && moving.contains(id)) {
                     awaitingRemoval.add(id);
-                } else if (action.away() == 0) {
+                } else if (action.unavailableReplicas() == 0) {
                     awaitingRemoval.remove(id);
                     moving.remove(id);
                 }
             } else if (action.is(CONFIRMS_META_LEADER)) {
                 isElectionUnconfirmed = false;
-            } else if (id != null && action.leavesStream() != null) {
+            } else if (id != null && action.removedStreamPeer() != null) {
                 if (!moving.add(id) && !awaitingRemoval.remove(id)) {
                     reportTooEarly(action, "the plan did not wait for its last change");
                 }
@@ -143,7 +146,7 @@ final class StepOrderCheck extends SafetyCheck {
         StreamGroup stream = world.streams().get(id);
         return stream == null
                 ? 0
-                : stream.copies().keySet().stream()
+                : stream.peers().keySet().stream()
                         .filter(n -> !world.here().contains(n))
                         .count();
     }
@@ -151,42 +154,43 @@ final class StepOrderCheck extends SafetyCheck {
     /** A peer that a stream cannot remove by id leaves it through its removal from the meta group (2.10.27). */
     private static boolean leavesStreamThroughMetaRemoval(Action action, StreamId id, World world) {
         StreamGroup stream = world.streams().get(id);
-        Peer leaving = action.leavesMetaGroup();
+        Peer leaving = action.removedMetaPeer();
         return leaving != null
                 && leaving.name() == null
                 && stream != null
-                && stream.copies().containsKey(world.nameOf(leaving.id()));
+                && stream.peers().containsKey(world.nameOf(leaving.id()));
     }
 
     private void reportTooEarly(Action action, String reason) {
-        report(SafetyRule.ONE_CHANGE, action.phrase() + " comes too early: " + reason);
+        report(SafetyRule.ONE_CHANGE, action.describe() + " comes too early: " + reason);
     }
 
     private void checkLeaderWasMovedAway(Action action, World world) {
         if (action.is(MOVES_LEADER) && action.stream() == null) {
-            metaLeaderCandidates = action.preferred();
+            metaLeaderCandidates = action.preferredLeaders();
         }
-        ServerName leaving = action.stops() == null ? world.nameOf(action.leavesMetaGroup()) : action.stops();
+        ServerName leaving =
+                action.stoppedServer() == null ? world.nameOf(action.removedMetaPeer()) : action.stoppedServer();
         if (leaving != null
                 && world.here().contains(leaving)
                 && world.meta().peers().contains(leaving)
                 && (metaLeaderCandidates.isEmpty() || metaLeaderCandidates.contains(leaving))) {
             report(
                     SafetyRule.LEADER_OFF,
-                    action.phrase()
+                    action.describe()
                             + " may hit the leader of the meta group, which was not moved to another server before");
         }
     }
 
     /** Only standby servers may be removed, and peers that the expected end state calls gone. */
     private void checkRemovalIsIntended(Action action, World world) {
-        ServerName leaving = world.nameOf(action.leavesMetaGroup());
+        ServerName leaving = world.nameOf(action.removedMetaPeer());
         Node node = leaving == null ? null : world.nodes().get(leaving);
         if (node != null
                 && node.role() == Role.SERVER
                 && world.meta().peers().contains(node.name())
                 && !trace.expected().isLeaving(node.name())) {
-            report(SafetyRule.NOT_OURS, action.phrase() + " removes a server that is to stay a member");
+            report(SafetyRule.NOT_OURS, action.describe() + " removes a server that is to stay a member");
         }
     }
 

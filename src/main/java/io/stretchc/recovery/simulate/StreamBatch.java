@@ -1,7 +1,7 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
@@ -136,20 +136,20 @@ record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<Lo
                 String.valueOf(stream.leader()),
                 stream.change(),
                 stream.recreated()));
-        stream.copies().forEach((peer, replica) -> {
-            boolean hasSequence = !replica.isEmpty() && !replica.equals(Copy.UNSEEN);
+        stream.peers().forEach((peer, replica) -> {
+            boolean hasSequence = !replica.isEmpty() && !replica.equals(Replica.UNKNOWN);
             key.add(peer);
-            key.add(hasSequence ? new Copy(rank(replica.last(), sequences)) : replica);
+            key.add(hasSequence ? new Replica(rank(replica.lastSequence(), sequences)) : replica);
         });
         if (loss != null) {
-            key.addAll(List.of(loss.fate(), rank(loss.lastSequence(), sequences), String.valueOf(loss.backup())));
+            key.addAll(List.of(loss.impact(), rank(loss.lastSequence(), sequences), String.valueOf(loss.backup())));
         }
         for (PlanElement element : elements) {
             if (element.action() != null) {
                 key.add(element.clusterStepsBefore());
-                key.add(element.action().likeness());
+                key.add(element.action().equivalenceKey());
             } else if (element.condition() != null) {
-                key.add(element.condition().likeness(sequence -> rank(sequence, sequences)));
+                key.add(element.condition().equivalenceKey(sequence -> rank(sequence, sequences)));
             }
         }
         return key;
@@ -163,7 +163,7 @@ record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<Lo
                 sequences.add(element.action().backup().lastSequence());
             }
         }
-        stream.copies().values().forEach(replica -> sequences.add(replica.last()));
+        stream.peers().values().forEach(replica -> sequences.add(replica.lastSequence()));
         return sequences;
     }
 

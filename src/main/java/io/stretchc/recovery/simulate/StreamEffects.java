@@ -6,8 +6,8 @@ import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
 import io.stretchc.recovery.simulate.Outcome.Done;
 import io.stretchc.recovery.simulate.Outcome.Refused;
 import io.stretchc.recovery.simulate.Outcome.Stuck;
-import io.stretchc.recovery.simulate.StreamGroup.Change;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.simulate.StreamGroup.PeerChange;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,31 +29,31 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
      * tags, but does not answer until the dead peers are removed. It never works for a stream without any replica.
      */
     Outcome move(List<String> wanted) {
-        List<String> tags = Tag.folded(wanted);
+        List<String> tags = Tag.normalizeAll(wanted);
         if (world.meta().leader() == null) {
             return refused("the meta group has no leader, so the update is not answered (503/10008)");
         }
-        List<ServerName> target = world.choosePeers(stream.copies().keySet(), tags, stream.replicas());
+        List<ServerName> target = world.choosePeers(stream.peers().keySet(), tags, stream.replicas());
         boolean isPlaced = tags.equals(stream.tags())
                 && target.size() == stream.replicas()
-                && stream.copies().keySet().containsAll(target)
-                && stream.change() != Change.STUCK;
-        if (isPlaced && (stream.change() == Change.FILLING || stream.copies().size() == target.size())) {
+                && stream.peers().keySet().containsAll(target)
+                && stream.change() != PeerChange.STUCK;
+        if (isPlaced && (stream.change() == PeerChange.FILLING || stream.peers().size() == target.size())) {
             return new AlreadyDone(world);
         }
-        boolean hasQuorum = stream.elects(reachable);
+        boolean hasQuorum = stream.canElectLeader(reachable);
         // An update that changes no tag moves nothing (2.10.27: a peer of unknown name stayed).
-        if (hasQuorum && stream.change() != Change.STUCK && Tag.same(tags, stream.tags())) {
+        if (hasQuorum && stream.change() != PeerChange.STUCK && Tag.areEquivalent(tags, stream.tags())) {
             return new AlreadyDone(world);
         }
         if (!hasQuorum && stream.replicasWithData(reachable).isEmpty()) {
             return stuck(stream.id() + " has no copy left, so an update of it is never answered");
         }
-        if (stream.change() == Change.STUCK) {
+        if (stream.change() == PeerChange.STUCK) {
             return refused(stream.id() + " is still being reconfigured (400/10124, 400/10226)");
         }
         if (!hasQuorum && ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version())) {
-            World stored = world.with(stream.withTags(tags).withPeers(stream.copies(), null, Change.STUCK));
+            World stored = world.with(stream.withTags(tags).withPeers(stream.peers(), null, PeerChange.STUCK));
             return new Stuck(
                     stored,
                     stream.id() + " has no quorum, and " + world.version()
@@ -63,10 +63,10 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return refused("no suitable peers for the placement " + tags + " of " + stream.id() + ": it takes "
                     + stream.replicas() + ", and there are " + target + " (400/10005)");
         }
-        var peers = new TreeMap<>(stream.copies());
+        var peers = new TreeMap<>(stream.peers());
         peers.keySet().retainAll(reachable);
-        StreamGroup moving = stream.withTags(tags).withPeers(peers, stream.leader(), Change.FILLING);
-        return new Done(world.with(moving.withAddedPeers(target, Change.FILLING)));
+        StreamGroup moving = stream.withTags(tags).withPeers(peers, stream.leader(), PeerChange.FILLING);
+        return new Done(world.with(moving.withAddedPeers(target, PeerChange.FILLING)));
     }
 
     /**
@@ -81,14 +81,14 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (world.meta().leader() == null) {
             return refused("the meta group has no leader, so the update is not answered (503/10008)");
         }
-        boolean hasQuorum = stream.elects(reachable);
+        boolean hasQuorum = stream.canElectLeader(reachable);
         if (!hasQuorum
                 && (stream.replicasWithData(reachable).isEmpty()
                         || ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version()))) {
             return stuck(stream.id() + " has no quorum, so an update of it is not answered");
         }
         var remaining = new ArrayList<ServerName>();
-        stream.copies().keySet().stream()
+        stream.peers().keySet().stream()
                 .filter(s -> reachable.contains(s))
                 .sorted(Comparator.comparing((ServerName s) -> !s.equals(stream.leader())))
                 .limit(wanted)
@@ -100,11 +100,11 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             }
             remaining.add(candidate.get());
         }
-        var peers = new TreeMap<ServerName, Copy>();
-        remaining.forEach(s -> peers.put(s, stream.copies().getOrDefault(s, Copy.BLANK)));
-        boolean hasNewPeers = peers.containsValue(Copy.BLANK);
+        var peers = new TreeMap<ServerName, Replica>();
+        remaining.forEach(s -> peers.put(s, stream.peers().getOrDefault(s, Replica.EMPTY)));
+        boolean hasNewPeers = peers.containsValue(Replica.EMPTY);
         return new Done(world.with(stream.withReplicas(wanted)
-                .withPeers(peers, stream.leader(), hasNewPeers ? Change.REPLACING : Change.NONE)));
+                .withPeers(peers, stream.leader(), hasNewPeers ? PeerChange.REPLACING : PeerChange.NONE)));
     }
 
     /**
@@ -113,22 +113,22 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
      * (2.10.27, 2.11.17, 2.12.15, 2.15.1), but 2.9.10 still removes the peer.
      */
     Outcome removePeer(ServerName server) {
-        if (!stream.copies().containsKey(server)) {
+        if (!stream.peers().containsKey(server)) {
             return new AlreadyDone(world);
         }
         if (world.meta().leader() == null) {
             return refused("the meta group has no leader, so the removal is not answered (503/10008)");
         }
-        if (stream.change() == Change.STUCK) {
+        if (stream.change() == PeerChange.STUCK) {
             return refused(stream.id() + " is still being reconfigured (400/10124, 400/10226)");
         }
-        if (!stream.elects(reachable)) {
+        if (!stream.canElectLeader(reachable)) {
             return stuck(stream.id() + " has no quorum, so no member can leave it");
         }
-        var remaining = new TreeSet<>(stream.copies().keySet());
+        var remaining = new TreeSet<>(stream.peers().keySet());
         remaining.remove(server);
         if (remaining.size() >= stream.replicas()) { // a move is in progress; the answer is still 503/10075 (2.12.15)
-            return new Done(world.with(stream.withoutPeer(server, Change.FILLING)));
+            return new Done(world.with(stream.withoutPeer(server, PeerChange.FILLING)));
         }
         Optional<ServerName> added = world.chooseAdditionalPeer(remaining, server, stream.tags());
         if (added.isEmpty() && !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(world.version())) {
@@ -141,27 +141,27 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return refused("no other server has the tags " + stream.tags() + " of " + stream.id()
                     + " and a unique tag of its own (503/10075)");
         }
-        return new Done(world.with(
-                stream.withoutPeer(server, stream.change()).withAddedPeers(List.of(added.get()), Change.REPLACING)));
+        return new Done(world.with(stream.withoutPeer(server, stream.change())
+                .withAddedPeers(List.of(added.get()), PeerChange.REPLACING)));
     }
 
     /** Waits for a leader and enough current replicas. The peers that a move has replaced leave. */
     Outcome await(int replicas) {
-        if (stream.change() == Change.STUCK) {
+        if (stream.change() == PeerChange.STUCK) {
             return stuck(stream.id() + " stays as it is: no update of it is answered any more");
         }
-        if (!stream.elects(reachable)) {
+        if (!stream.canElectLeader(reachable)) {
             return stuck(stream.id() + " elects no leader: that needs " + stream.quorum() + " of "
-                    + stream.copies().keySet());
+                    + stream.peers().keySet());
         }
-        var peers = new TreeMap<ServerName, Copy>(stream.copies());
-        if (stream.change() == Change.FILLING) {
+        var peers = new TreeMap<ServerName, Replica>(stream.peers());
+        if (stream.change() == PeerChange.FILLING) {
             var target = new TreeSet<>(world.choosePeers(peers.keySet(), stream.tags(), stream.replicas()));
             if (target.size() == stream.replicas()) {
                 peers.keySet().retainAll(target);
-                target.forEach(s -> peers.putIfAbsent(s, Copy.BLANK));
+                target.forEach(s -> peers.putIfAbsent(s, Replica.EMPTY));
             } else { // the new peers were chosen before they were drained, and the move ends on them
-                List<ServerName> chosen = stream.copies().entrySet().stream()
+                List<ServerName> chosen = stream.peers().entrySet().stream()
                         .sorted(Map.Entry.comparingByValue())
                         .limit(stream.replicas())
                         .map(Map.Entry::getKey)
@@ -169,9 +169,9 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                 peers.keySet().retainAll(reachable.containsAll(chosen) ? chosen : peers.keySet());
             }
         }
-        Copy fullest = stream.replicasWithData(reachable).values().stream()
+        Replica fullest = stream.replicasWithData(reachable).values().stream()
                 .max(Comparator.naturalOrder())
-                .orElse(new Copy(0));
+                .orElse(new Replica(0));
         peers.replaceAll((s, c) -> reachable.contains(s) ? fullest : c);
         long currentReplicas =
                 peers.keySet().stream().filter(s -> reachable.contains(s)).count();
@@ -179,7 +179,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return stuck(stream.id() + " has " + currentReplicas + " of " + replicas
                     + " replicas, and no other server matches " + stream.tags());
         }
-        StreamGroup filled = stream.withPeers(peers, stream.leader(), Change.NONE);
+        StreamGroup filled = stream.withPeers(peers, stream.leader(), PeerChange.NONE);
         return filled.equals(stream) ? new AlreadyDone(world) : new Done(world.with(filled));
     }
 
@@ -196,13 +196,13 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (world.meta().leader() == null) {
             return refused("the meta group has no leader, so nothing can be created (503/10008)");
         }
-        List<String> tags = Tag.folded(wanted);
+        List<String> tags = Tag.normalizeAll(wanted);
         List<ServerName> target = world.choosePeers(List.of(), tags, stream.replicas());
         if (target.size() < stream.replicas()) {
             return refused("no suitable peers for the placement " + tags + " of " + stream.id() + " (400/10005)");
         }
-        var peers = new TreeMap<ServerName, Copy>();
-        target.forEach(s -> peers.put(s, new Copy(lastSequence)));
+        var peers = new TreeMap<ServerName, Replica>();
+        target.forEach(s -> peers.put(s, new Replica(lastSequence)));
         return new Done(world.with(stream.recreatedOn(tags, peers, target.get(0))));
     }
 
@@ -211,7 +211,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (stream.recreated() && stream.leader() != null) {
             return new AlreadyDone(world);
         }
-        if (stream.replicasWithData(reachable).values().stream().anyMatch(c -> c.last() > 0)) {
+        if (stream.replicasWithData(reachable).values().stream().anyMatch(c -> c.lastSequence() > 0)) {
             return refused(stream.id() + " is held by a running server, and a backup must not replace it");
         }
         return new StreamEffects(world, stream.withReplicas(replicas), reachable).recreate(wanted, lastSequence);
@@ -225,11 +225,11 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (preferred.contains(stream.leader())) {
             return new AlreadyDone(world);
         }
-        Copy best = stream.copies().getOrDefault(stream.leader(), Copy.BLANK);
+        Replica best = stream.peers().getOrDefault(stream.leader(), Replica.EMPTY);
         return preferred.stream()
                 .filter(s -> reachable.contains(s)
-                        && stream.copies().getOrDefault(s, Copy.BLANK).compareTo(best) >= 0
-                        && stream.copies().containsKey(s))
+                        && stream.peers().getOrDefault(s, Replica.EMPTY).compareTo(best) >= 0
+                        && stream.peers().containsKey(s))
                 .findFirst()
                 .<Outcome>map(s -> new Done(world.with(stream.withLeader(s))))
                 .orElseGet(() -> refused("none of " + preferred + " is a current replica of " + stream.id()));

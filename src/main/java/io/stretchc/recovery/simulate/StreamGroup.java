@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replicas the configured number of replicas
  * @param tags the tags of its placement, in lower case
- * @param copies its peers, and the replica that each holds
+ * @param peers its peers, and the replica that each holds
  * @param leader null while it does not accept writes
  * @param recreated whether a plan has deleted and recreated it
  * @param change the change of its peers that is in progress
@@ -26,34 +26,34 @@ public record StreamGroup(
         StreamId id,
         int replicas,
         List<String> tags,
-        SortedMap<ServerName, Copy> copies,
+        SortedMap<ServerName, Replica> peers,
         @Nullable ServerName leader,
         boolean recreated,
-        Change change) {
+        PeerChange change) {
     /**
      * What one peer holds of a stream.
      *
-     * @param last the sequence of its last message
+     * @param lastSequence the sequence of its last message
      */
-    public record Copy(long last) implements Comparable<Copy> {
+    public record Replica(long lastSequence) implements Comparable<Replica> {
         /** The peer has an empty store: it joined after the messages were written. */
-        public static final Copy BLANK = new Copy(-1);
+        public static final Replica EMPTY = new Replica(-1);
 
         /** The peer is unreachable; it may have every message that was ever acknowledged. */
-        public static final Copy UNSEEN = new Copy(Long.MAX_VALUE);
+        public static final Replica UNKNOWN = new Replica(Long.MAX_VALUE);
 
         boolean isEmpty() {
-            return last < 0;
+            return lastSequence < 0;
         }
 
         @Override
-        public int compareTo(Copy other) {
-            return Long.compare(last, other.last);
+        public int compareTo(Replica other) {
+            return Long.compare(lastSequence, other.lastSequence);
         }
     }
 
     /** The state of a change of peers. */
-    public enum Change {
+    public enum PeerChange {
         NONE,
         /** A move: new peers catch up, and peers that do not match the placement then leave. */
         FILLING,
@@ -64,20 +64,20 @@ public record StreamGroup(
     }
 
     int quorum() {
-        return Quorum.of(Math.max(1, copies.size()));
+        return Quorum.of(Math.max(1, peers.size()));
     }
 
     /**
      * Returns whether these servers can elect a leader. Empty peers vote on every version: two empty replicas of three
      * elected an empty leader while the one with the data was down (2.10.27, 2.11.17, 2.12.15, 2.14.5).
      */
-    public boolean elects(Set<ServerName> voters) {
-        return copies.keySet().stream().filter(voters::contains).count() >= quorum();
+    public boolean canElectLeader(Set<ServerName> voters) {
+        return peers.keySet().stream().filter(voters::contains).count() >= quorum();
     }
 
     /** Returns whether these servers can elect a leader that has none of the messages. */
     boolean canElectEmptyLeader(Set<ServerName> voters) {
-        return copies.entrySet().stream()
+        return peers.entrySet().stream()
                         .filter(c -> voters.contains(c.getKey()) && c.getValue().isEmpty())
                         .count()
                 >= quorum();
@@ -85,70 +85,72 @@ public record StreamGroup(
 
     /** Returns the stream after any election. The fullest reachable peer wins, because a shorter log gets no votes. */
     StreamGroup settled(Set<ServerName> reachable) {
-        if (!elects(reachable)) {
+        if (!canElectLeader(reachable)) {
             return withLeader(null);
         }
-        if (leader != null && reachable.contains(leader) && copies.containsKey(leader)) {
+        if (leader != null && reachable.contains(leader) && peers.containsKey(leader)) {
             return this;
         }
-        return withLeader(copies.entrySet().stream()
+        return withLeader(peers.entrySet().stream()
                 .filter(peer -> reachable.contains(peer.getKey()))
-                .max(Map.Entry.<ServerName, Copy>comparingByValue()
+                .max(Map.Entry.<ServerName, Replica>comparingByValue()
                         .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
                 .map(Map.Entry::getKey)
                 .orElse(null));
     }
 
     /** Returns the replicas on these servers that are not empty. */
-    SortedMap<ServerName, Copy> replicasWithData(Set<ServerName> servers) {
-        var held = new TreeMap<>(copies);
+    SortedMap<ServerName, Replica> replicasWithData(Set<ServerName> servers) {
+        var held = new TreeMap<>(peers);
         held.keySet().retainAll(servers);
-        held.values().removeIf(Copy::isEmpty);
+        held.values().removeIf(Replica::isEmpty);
         return held;
     }
 
     /** Returns a stream that no reachable server reports. */
     static StreamGroup unknown(StreamId id) {
-        return new StreamGroup(id, 1, List.of(), new TreeMap<>(), null, /* recreated= */ false, Change.NONE);
+        return new StreamGroup(id, 1, List.of(), new TreeMap<>(), null, /* recreated= */ false, PeerChange.NONE);
     }
 
     StreamGroup withReplicas(int newReplicas) {
-        return new StreamGroup(id, newReplicas, tags, copies, leader, recreated, change);
+        return new StreamGroup(id, newReplicas, tags, peers, leader, recreated, change);
     }
 
-    StreamGroup withPeers(SortedMap<ServerName, Copy> newPeers, @Nullable ServerName newLeader, Change newChange) {
+    StreamGroup withPeers(
+            SortedMap<ServerName, Replica> newPeers, @Nullable ServerName newLeader, PeerChange newChange) {
         return new StreamGroup(id, replicas, tags, newPeers, newLeader, recreated, newChange);
     }
 
     StreamGroup withTags(List<String> newTags) {
-        return new StreamGroup(id, replicas, newTags, copies, leader, recreated, change);
+        return new StreamGroup(id, replicas, newTags, peers, leader, recreated, change);
     }
 
     StreamGroup withLeader(@Nullable ServerName newLeader) {
-        return withPeers(copies, newLeader, change);
+        return withPeers(peers, newLeader, change);
     }
 
     /** Removes a peer. If it was the leader, the stream has none until it is settled. */
-    StreamGroup withoutPeer(ServerName member, Change newChange) {
-        var remaining = new TreeMap<>(copies);
+    StreamGroup withoutPeer(ServerName member, PeerChange newChange) {
+        var remaining = new TreeMap<>(peers);
         remaining.remove(member);
         return withPeers(remaining, member.equals(leader) ? null : leader, newChange);
     }
 
     /** Adds peers. Those that are new start with an empty replica. */
-    StreamGroup withAddedPeers(Collection<ServerName> members, Change newChange) {
-        var all = new TreeMap<>(copies);
-        members.forEach(s -> all.putIfAbsent(s, Copy.BLANK));
+    StreamGroup withAddedPeers(Collection<ServerName> members, PeerChange newChange) {
+        var all = new TreeMap<>(peers);
+        members.forEach(s -> all.putIfAbsent(s, Replica.EMPTY));
         return withPeers(all, leader, newChange);
     }
 
     StreamGroup withEmptyStoresOn(Collection<ServerName> members) {
-        var left = new TreeMap<>(copies);
-        left.replaceAll((member, copy) -> members.contains(member) ? Copy.BLANK : copy);
+        var left = new TreeMap<>(peers);
+        left.replaceAll((member, copy) -> members.contains(member) ? Replica.EMPTY : copy);
         return withPeers(left, leader, change);
     }
 
-    StreamGroup recreatedOn(List<String> newTags, SortedMap<ServerName, Copy> members, @Nullable ServerName newLeader) {
-        return new StreamGroup(id, replicas, newTags, members, newLeader, /* recreated= */ true, Change.NONE);
+    StreamGroup recreatedOn(
+            List<String> newTags, SortedMap<ServerName, Replica> members, @Nullable ServerName newLeader) {
+        return new StreamGroup(id, replicas, newTags, members, newLeader, /* recreated= */ true, PeerChange.NONE);
     }
 }

@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
  * @param stream the stream that the violation concerns; null if it concerns the meta group, a server or the whole plan
  * @param sentence the counterexample, for display
  */
-public record Violation(int step, SafetyRule law, @Nullable StreamId stream, String sentence) {
+public record Violation(int step, SafetyRule rule, @Nullable StreamId stream, String sentence) {
     /** Creates a violation that concerns no single stream. */
     public Violation(int step, SafetyRule law, String sentence) {
         this(step, law, null, sentence);
     }
 
     Violation atStep(int index) {
-        return new Violation(index, law, stream, sentence);
+        return new Violation(index, rule, stream, sentence);
     }
 
     @Override
     public String toString() {
-        return "step " + step + ", " + law + ": " + sentence;
+        return "step " + step + ", " + rule + ": " + sentence;
     }
 }

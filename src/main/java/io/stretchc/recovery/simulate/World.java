@@ -109,7 +109,7 @@ public record World(
         }
         SortedSet<ServerName> reachable = here();
         Meta group = meta.withLeader(reachable.stream()
-                .filter(s -> meta.peers().contains(s) && meta.informed().contains(s))
+                .filter(s -> meta.peers().contains(s) && meta.peersWithLog().contains(s))
                 .findFirst()
                 .orElse(null));
         for (ServerName server : reachable) {
@@ -146,7 +146,7 @@ public record World(
 
     private List<ServerName> candidates(
             Collection<ServerName> servers, Collection<ServerName> remaining, List<String> tags) {
-        return Tag.candidates(
+        return Tag.findCandidates(
                 servers.stream().filter(n -> meta.peers().contains(n)).toList(), remaining, tags, uniquePrefix(), n -> {
                     Node node = nodes.get(n);
                     return node == null ? List.of() : node.tags();

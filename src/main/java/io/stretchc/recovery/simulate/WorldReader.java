@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Declared;
+import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -17,7 +17,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.Node.State;
-import io.stretchc.recovery.simulate.StreamGroup.Change;
+import io.stretchc.recovery.simulate.StreamGroup.PeerChange;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class WorldReader {
     private final ClusterSnapshot snapshot;
     private final ResolvedTopology topology;
     private final MembershipView membership;
-    private final Declared declared;
+    private final DeclaredStreamIndex declared;
     private final ServerVersion oldestVersion;
     private List<Node> unreachablePeers = List.of();
 
@@ -47,7 +47,7 @@ final class WorldReader {
         this.snapshot = snapshot.naming(topology.everyName());
         this.topology = topology;
         membership = new MembershipView(topology.backbone(), this.snapshot);
-        declared = new Declared(topology);
+        declared = new DeclaredStreamIndex(topology);
         oldestVersion = snapshot.release()
                 .or(() -> Optional.ofNullable(topology.backbone().version()))
                 .orElse(ServerFact.SUPPORTED.since());
@@ -55,7 +55,7 @@ final class WorldReader {
 
     World read() {
         var reserves = new ArrayList<>(
-                topology.backbone().reserves().stream().map(this::stoppedNode).toList());
+                topology.backbone().standbys().stream().map(this::stoppedNode).toList());
         topology.backbone().voters().forEach(s -> nodes.put(s.name(), stoppedNode(s)));
         snapshot.members().forEach(s -> nodes.put(s.name(), reachableNode(s)));
         // A server of a connected cluster votes in the meta group, but holds no stream of this cluster.
@@ -95,7 +95,8 @@ final class WorldReader {
         topology.backbone().servers().forEach(s -> declaredServers.add(s.name()));
         snapshot.partners().forEach(s -> declaredServers.add(s.name()));
         return new World(
-                new Declaration(Tag.fold(topology.backbone().uniqueTag().prefix()), declaredServers, topology.source()),
+                new Declaration(
+                        Tag.normalize(topology.backbone().uniqueTag().prefix()), declaredServers, topology.source()),
                 nodes,
                 reserves,
                 meta,
@@ -115,7 +116,7 @@ final class WorldReader {
     }
 
     private Node reachableNode(ServerState server) {
-        ServerModel model = membership.model(server).orElse(null);
+        ServerModel model = membership.declarationOf(server).orElse(null);
         SiteName site = model == null ? topology.source().siteOf(server.tags()).orElse(server.site()) : model.site();
         boolean plain = model != null && !model.votes();
         State stateWithoutJetStream = plain ? State.PLAIN : State.DISABLED;
@@ -125,7 +126,7 @@ final class WorldReader {
     }
 
     private static Node toNode(ServerState server, @Nullable SiteName site, List<String> tags, Role role, State state) {
-        String configured = Objects.requireNonNullElse(server.now().configured(), "");
+        String configured = Objects.requireNonNullElse(server.now().configLoadTime(), "");
         return new Node(
                 server.name(),
                 site,
@@ -162,7 +163,9 @@ final class WorldReader {
             }
         }
         var informed = new TreeSet<>(peers);
-        snapshot.members().stream().filter(ServerState::emptyVoter).forEach(server -> informed.remove(server.name()));
+        snapshot.members().stream()
+                .filter(ServerState::hasEmptyMetaLog)
+                .forEach(server -> informed.remove(server.name()));
         // A standalone server is its own leader.
         ServerName leader = snapshot.ungrouped() && !peers.isEmpty()
                 ? peers.first()
@@ -174,7 +177,7 @@ final class WorldReader {
     private void addUnreportedStreams(Map<StreamId, StreamGroup> streams) {
         for (StreamSpec spec : declared.all()) {
             var id = StreamId.of(spec);
-            List<String> tags = declared.tags(spec);
+            List<String> tags = declared.placementTags(spec);
             streams.putIfAbsent(
                     id,
                     new StreamGroup(
@@ -184,38 +187,38 @@ final class WorldReader {
                             guessPeers(tags, spec.replicas()),
                             null,
                             /* recreated= */ false,
-                            Change.NONE));
+                            PeerChange.NONE));
         }
     }
 
     /** Guesses the peers of a stream without a reachable replica: unreachable servers, those with its tags first. */
-    private SortedMap<ServerName, StreamGroup.Copy> guessPeers(List<String> tags, int replicas) {
-        var peers = new TreeMap<ServerName, StreamGroup.Copy>();
+    private SortedMap<ServerName, StreamGroup.Replica> guessPeers(List<String> tags, int replicas) {
+        var peers = new TreeMap<ServerName, StreamGroup.Replica>();
         unreachablePeers.stream()
                 .sorted(Comparator.comparing(n -> !n.tags().containsAll(tags)))
                 .limit(replicas)
-                .forEach(n -> peers.put(n.name(), StreamGroup.Copy.UNSEEN));
+                .forEach(n -> peers.put(n.name(), StreamGroup.Replica.UNKNOWN));
         return peers;
     }
 
     private StreamGroup readStream(StreamState stream) {
-        var peers = new TreeMap<ServerName, StreamGroup.Copy>();
+        var peers = new TreeMap<ServerName, StreamGroup.Replica>();
         for (Member member : stream.members()) {
             ServerName name = nameOf(member);
             addUnknownServer(name);
             // A reachable server reports its replicas, so one that reports none has an empty store.
             boolean isReachable = isUp(Objects.requireNonNull(nodes.get(name)));
-            peers.put(name, isReachable ? StreamGroup.Copy.BLANK : StreamGroup.Copy.UNSEEN);
+            peers.put(name, isReachable ? StreamGroup.Replica.EMPTY : StreamGroup.Replica.UNKNOWN);
         }
         stream.now()
-                .copies()
-                .forEach(c -> peers.computeIfPresent(c.server(), (n, k) -> new StreamGroup.Copy(c.lastSequence())));
+                .replicas()
+                .forEach(c -> peers.computeIfPresent(c.server(), (n, k) -> new StreamGroup.Replica(c.lastSequence())));
         levelCurrentReplicas(stream, peers);
         // The meta leader lists a stream even if no reachable server has its configuration.
         boolean isConfigUnknown = stream.config().replicas() == 0;
-        Optional<StreamSpec> spec = isConfigUnknown ? declared.of(stream) : Optional.empty();
-        List<String> tags =
-                spec.map(declared::tags).orElse(Tag.folded(stream.config().placementTags()));
+        Optional<StreamSpec> spec = isConfigUnknown ? declared.find(stream) : Optional.empty();
+        List<String> tags = spec.map(declared::placementTags)
+                .orElse(Tag.normalizeAll(stream.config().placementTags()));
         int replicas = isConfigUnknown
                 ? spec.map(StreamSpec::replicas).orElse(peers.size())
                 : stream.config().replicas();
@@ -226,22 +229,22 @@ final class WorldReader {
                 peers.isEmpty() ? guessPeers(tags, replicas) : peers,
                 stream.now().leader(),
                 /* recreated= */ false,
-                peers.size() > replicas ? Change.FILLING : Change.NONE); // a move is under way
+                peers.size() > replicas ? PeerChange.FILLING : PeerChange.NONE); // a move is under way
     }
 
     /**
      * Gives all current replicas the same last sequence. Servers are observed one after another while messages arrive,
      * so a later one reports more, although none of them lags.
      */
-    private void levelCurrentReplicas(StreamState stream, NavigableMap<ServerName, StreamGroup.Copy> peers) {
+    private void levelCurrentReplicas(StreamState stream, NavigableMap<ServerName, StreamGroup.Replica> peers) {
         if (stream.now().leader() == null) {
             return;
         }
         List<ServerName> current = stream.members().stream()
                 .filter(Member::keepsUp)
                 .map(WorldReader::nameOf)
-                .filter(n ->
-                        stream.now().copies().stream().anyMatch(c -> c.server().equals(n)))
+                .filter(n -> stream.now().replicas().stream()
+                        .anyMatch(c -> c.server().equals(n)))
                 .toList();
         current.stream()
                 .map(peers::get)

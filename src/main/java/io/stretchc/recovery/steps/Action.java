@@ -11,10 +11,10 @@ import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamAction.CreateStream;
@@ -24,7 +24,7 @@ import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.RecreateStream;
 import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
-import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +59,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns the title in a form that fits into a sentence. */
-    default String phrase() {
+    default String describe() {
         return "the step `" + title() + "`";
     }
 
@@ -69,8 +69,8 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns what proves that the action is complete if its step has no postcondition. */
-    default Evidence evidence() {
-        return Evidence.REPLY;
+    default CompletionEvidence completionEvidence() {
+        return CompletionEvidence.REPLY;
     }
 
     /** Returns the phase. Steps of one phase that concern different streams may run concurrently. */
@@ -82,7 +82,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
      * Returns a value that is equal for two actions if they differ at most in their stream. The simulator uses it to
      * verify only one of many streams that a plan treats identically.
      */
-    default Object likeness() {
+    default Object equivalenceKey() {
         return this;
     }
 
@@ -92,12 +92,12 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns the mirrors and sourcing streams whose leaders the action replaces. */
-    default List<StreamId> copyingStreams() {
+    default List<StreamId> sourcingStreams() {
         return List.of();
     }
 
     /** Returns the stream settings that the action changes, with their old and new values. */
-    default List<StreamSettingChange> changes() {
+    default List<StreamSettingChange> settingChanges() {
         return List.of();
     }
 
@@ -106,18 +106,18 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
         return null;
     }
 
-    /** Returns the number of replicas of the stream that the action waits for, including the {@link #away()} ones. */
+    /** Returns the number of replicas of the stream that the action waits for, including the {@link #unavailableReplicas()} ones. */
     default int awaitedReplicas() {
         return 0;
     }
 
     /** Returns the number of replicas that are not awaited, because they are unreachable and are replaced next. */
-    default int away() {
+    default int unavailableReplicas() {
         return 0;
     }
 
     /** Returns the peer that the action removes from its stream. The meta leader chooses the replacement. */
-    default @Nullable Peer leavesStream() {
+    default @Nullable Peer removedStreamPeer() {
         return null;
     }
 
@@ -127,7 +127,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns the sites that the action treats as lost. */
-    default List<SiteName> lost() {
+    default List<SiteName> lostSites() {
         return List.of();
     }
 
@@ -142,7 +142,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns the server that the action starts. */
-    default @Nullable ServerName starts() {
+    default @Nullable ServerName startedServer() {
         return is(Trait.STARTS_SERVER) ? server() : null;
     }
 
@@ -152,12 +152,12 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns the server that the action stops permanently. */
-    default @Nullable ServerName stops() {
+    default @Nullable ServerName stoppedServer() {
         return is(Trait.STOPS_SERVER) ? server() : null;
     }
 
     /** Returns the server that the action restarts with its store. */
-    default @Nullable ServerName restarts() {
+    default @Nullable ServerName restartedServer() {
         return is(Trait.RESTARTS_SERVER) ? server() : null;
     }
 
@@ -167,17 +167,17 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns the server whose tags the action sets. */
-    default @Nullable ServerName retags() {
+    default @Nullable ServerName retaggedServer() {
         return is(Trait.RETAGS_SERVER) ? server() : null;
     }
 
     /** Returns the servers whose stores the action copies. */
-    default List<ServerName> copies() {
+    default List<ServerName> serversToCopy() {
         return List.of();
     }
 
     /** Returns the peer that the action removes from the meta group. */
-    default @Nullable Peer leavesMetaGroup() {
+    default @Nullable Peer removedMetaPeer() {
         return null;
     }
 
@@ -187,21 +187,21 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     }
 
     /** Returns the servers one of which is to be the leader after the action. */
-    default List<ServerName> preferred() {
+    default List<ServerName> preferredLeaders() {
         return List.of();
     }
 
     /** What proves that a step without postconditions is complete. */
-    enum Evidence {
+    enum CompletionEvidence {
         /**
          * A successful reply to the request. A reply alone is not enough: the simulator's rule {@code EFFECT} rejects
          * such a step unless it has a postcondition.
          */
         REPLY,
         /** The operator's confirmation, given before the run. */
-        WORD,
+        OPERATOR_CONFIRMATION,
         /** Copies of the stores, which the driver or the operator made, or which the operator declined. */
-        COPIES,
+        STORE_COPIES,
         /** A successful check of the cluster's invariants. */
         INVARIANTS
     }
@@ -234,7 +234,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
 
     /** One method for each kind of action, so that a new kind does not compile until every visitor handles it. */
     interface Visitor<R> {
-        R takeCensus(TakeCensus action);
+        R preflightCheck(PreflightCheck action);
 
         R attestLost(AttestLost action);
 
@@ -284,7 +284,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
 
         R removeStreamPeer(RemoveStreamPeer action);
 
-        R resumeCopying(ResumeCopying action);
+        R resumeSourcing(ResumeSourcing action);
 
         R verifyCluster(VerifyCluster action);
     }

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
 
 /**
  * A complete backup of a stream, as a plan records it.
@@ -18,18 +18,18 @@ import io.stretchc.platform.json.Key;
 public record Backup(
         @JsonProperty("path") String path,
 
-        @JsonProperty("hash") @Key(prefix = "sha256:", pattern = "[0-9a-f]{64}")
+        @JsonProperty("hash") @Stored(prefix = "sha256:", pattern = "[0-9a-f]{64}")
         String sha256,
 
-        @JsonProperty("taken") @Key(mayBeEmpty = true) String takenAt,
+        @JsonProperty("taken") @Stored(mayBeEmpty = true) String takenAt,
         @JsonProperty("bytes") long bytes,
         @JsonProperty("replicas") int replicas,
         @JsonProperty("messages") long messages,
         @JsonProperty("last_sequence") long lastSequence) {
     /** Describes the backup as part of a sentence. */
-    public String sentence() {
+    public String describe() {
         return "the backup " + (takenAt.isEmpty() ? "" : "of " + takenAt + " ") + "in "
-                + Messages.of(path) + ": " + Messages.count(messages, "message")
+                + Messages.quote(path) + ": " + Messages.formatCount(messages, "message")
                 + " up to sequence " + lastSequence;
     }
 }

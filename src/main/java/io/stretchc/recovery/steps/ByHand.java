@@ -1,20 +1,20 @@
 package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.util.List;
 
 /**
  * The instructions for performing a step manually.
  *
  * @param commands command lines for a POSIX shell, with every word quoted; empty if no command can perform the step
- * @param expect the result to expect from the commands or, if there are none, what the operator has to do
+ * @param instructions the result to expect from the commands or, if there are none, what the operator has to do
  */
 public record ByHand(
-        @JsonProperty("commands") @Key(mayBeEmpty = true, pattern = "nats( .*)?")
+        @JsonProperty("commands") @Stored(mayBeEmpty = true, pattern = "nats( .*)?")
         List<String> commands,
 
-        @JsonProperty("expect") @Key(mayBeEmpty = true) String expect) {
+        @JsonProperty("expect") @Stored(mayBeEmpty = true) String instructions) {
     /** Creates the instructions for a step that no command can perform. */
     public ByHand(String expect) {
         this(List.of(), expect);

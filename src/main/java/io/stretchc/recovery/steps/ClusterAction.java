@@ -2,23 +2,23 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.AWAITS_EXPIRY;
-import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
-import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
-import static io.stretchc.recovery.steps.Trait.FORCES;
-import static io.stretchc.recovery.steps.Trait.LAPSES;
+import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_UNREACHABLE;
+import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -31,8 +31,8 @@ public sealed interface ClusterAction extends Action {
      * site is among them. Changes nothing.
      */
     @JsonTypeName("take_census")
-    record TakeCensus(
-            @JsonProperty("lost") @Key(mayBeEmpty = true) List<SiteName> lost) implements ClusterAction {
+    record PreflightCheck(
+            @JsonProperty("lost") @Stored(mayBeEmpty = true) List<SiteName> lostSites) implements ClusterAction {
         @Override
         public String title() {
             return "Count the servers that answer";
@@ -40,12 +40,12 @@ public sealed interface ClusterAction extends Action {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.takeCensus(this);
+            return visitor.preflightCheck(this);
         }
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(COUNTS_SERVERS, WAITS);
+            return EnumSet.of(CHECKS_REACHABILITY, WAITS);
         }
 
         @Override
@@ -81,17 +81,17 @@ public sealed interface ClusterAction extends Action {
         }
 
         @Override
-        public Evidence evidence() {
-            return Evidence.WORD;
+        public CompletionEvidence completionEvidence() {
+            return CompletionEvidence.OPERATOR_CONFIRMATION;
         }
     }
 
     /** Offers to copy the stores of the surviving servers before a quorum is forced. Changes nothing in the cluster. */
     @JsonTypeName("copy_stores")
-    record CopyStores(@JsonProperty("servers") List<ServerName> copies) implements ClusterAction {
+    record CopyStores(@JsonProperty("servers") List<ServerName> serversToCopy) implements ClusterAction {
         @Override
         public String title() {
-            return "Copy the stores of " + Listing.all(copies);
+            return "Copy the stores of " + NameLists.joinAll(serversToCopy);
         }
 
         @Override
@@ -110,8 +110,8 @@ public sealed interface ClusterAction extends Action {
         }
 
         @Override
-        public Evidence evidence() {
-            return Evidence.COPIES;
+        public CompletionEvidence completionEvidence() {
+            return CompletionEvidence.STORE_COPIES;
         }
     }
 
@@ -209,7 +209,7 @@ public sealed interface ClusterAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CHANGES_MEMBERS, ADDS_VOTES, LAPSES, FORCES);
+            return EnumSet.of(CHANGES_MEMBERS, ADDS_VOTES, EXPIRES, OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -236,7 +236,7 @@ public sealed interface ClusterAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES);
+            return EnumSet.of(PREVENTS_REJOIN, CHANGES_MEMBERS, DISTURBS_LEADERS, NEVER_SKIPPED, OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -245,17 +245,17 @@ public sealed interface ClusterAction extends Action {
         }
 
         @Override
-        public Peer leavesMetaGroup() {
+        public Peer removedMetaPeer() {
             return Peer.of(server);
         }
     }
 
     /** Removes a peer whose name is unknown from the meta group, by its peer id ({@code SERVER.REMOVE}). */
     @JsonTypeName("remove_peer_id")
-    record RemovePeerId(@JsonProperty("peer") String peer) implements ClusterAction {
+    record RemovePeerId(@JsonProperty("peer") String peerId) implements ClusterAction {
         @Override
         public String title() {
-            return "Remove the nameless peer " + peer + " from the meta group";
+            return "Remove the nameless peer " + peerId + " from the meta group";
         }
 
         @Override
@@ -265,7 +265,7 @@ public sealed interface ClusterAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(EXCLUDES_RETURN, CHANGES_MEMBERS, DISTURBS_LEADERS, CALLED_IN_ANY_CASE, FORCES);
+            return EnumSet.of(PREVENTS_REJOIN, CHANGES_MEMBERS, DISTURBS_LEADERS, NEVER_SKIPPED, OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -274,8 +274,8 @@ public sealed interface ClusterAction extends Action {
         }
 
         @Override
-        public Peer leavesMetaGroup() {
-            return new Peer(peer, null);
+        public Peer removedMetaPeer() {
+            return new Peer(peerId, null);
         }
     }
 
@@ -284,10 +284,10 @@ public sealed interface ClusterAction extends Action {
      * them. On older versions it is repeated a limited number of times.
      */
     @JsonTypeName("move_meta_leader")
-    record MoveMetaLeader(@JsonProperty("preferred") List<ServerName> preferred) implements ClusterAction {
+    record MoveMetaLeader(@JsonProperty("preferred") List<ServerName> preferredLeaders) implements ClusterAction {
         @Override
         public String title() {
-            return "Move the meta leader to " + Listing.any(preferred);
+            return "Move the meta leader to " + NameLists.joinAlternatives(preferredLeaders);
         }
 
         @Override
@@ -334,8 +334,8 @@ public sealed interface ClusterAction extends Action {
         }
 
         @Override
-        public Evidence evidence() {
-            return Evidence.INVARIANTS;
+        public CompletionEvidence completionEvidence() {
+            return CompletionEvidence.INVARIANTS;
         }
     }
 }

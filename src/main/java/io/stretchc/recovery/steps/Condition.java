@@ -15,15 +15,15 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
     boolean holds(ClusterSnapshot snapshot);
 
     /** Describes the condition as a sentence without a full stop. */
-    String sentence();
+    String describe();
 
-    /** Like {@link #sentence()}, but names only the servers for which the condition does not hold in the snapshot. */
-    default String open(ClusterSnapshot snapshot) {
-        return sentence();
+    /** Like {@link #describe()}, but names only the servers for which the condition does not hold in the snapshot. */
+    default String describeUnmet(ClusterSnapshot snapshot) {
+        return describe();
     }
 
     /** Returns whether waiting is pointless, because the condition cannot become true without an intervention. */
-    default boolean hopeless(ClusterSnapshot snapshot) {
+    default boolean isUnsatisfiable(ClusterSnapshot snapshot) {
         return false;
     }
 
@@ -43,17 +43,17 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
      *
      * @param rank maps a sequence to its rank among the last sequences of the stream's replicas
      */
-    default Object likeness(LongUnaryOperator rank) {
+    default Object equivalenceKey(LongUnaryOperator rank) {
         return this;
     }
 
     /** Returns the servers that must be unreachable. */
-    default List<ServerName> silent() {
+    default List<ServerName> unreachableServers() {
         return List.of();
     }
 
     /** Returns the servers that must be reachable with JetStream enabled. */
-    default List<ServerName> answering() {
+    default List<ServerName> reachableServers() {
         return List.of();
     }
 
@@ -68,7 +68,7 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
     }
 
     /** Returns whether the condition is about an empty list of servers, and so requires nothing. */
-    default boolean empty() {
+    default boolean isEmpty() {
         return false;
     }
 
@@ -84,12 +84,12 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
 
     /** A condition that must hold for each server of a list. */
     sealed interface OfServers extends Condition
-            permits ServerCondition.Silent,
+            permits ServerCondition.Unreachable,
                     ServerCondition.Running,
-                    ServerCondition.Answering,
-                    MetaCondition.MetaSaved,
+                    ServerCondition.JetStreamEnabled,
+                    MetaCondition.MetaSnapshotSaved,
                     MetaCondition.MetaCurrent,
-                    MetaCondition.KnownDead {
+                    MetaCondition.ReportedOffline {
         List<ServerName> servers();
 
         /** Returns whether the condition holds for one server. */
@@ -104,48 +104,48 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         String describeFor(List<ServerName> subset);
 
         @Override
-        default String sentence() {
+        default String describe() {
             return describeFor(servers());
         }
 
         @Override
-        default String open(ClusterSnapshot snapshot) {
+        default String describeUnmet(ClusterSnapshot snapshot) {
             return describeFor(servers().stream()
                     .filter(server -> !holds(snapshot, server))
                     .toList());
         }
 
         @Override
-        default boolean empty() {
+        default boolean isEmpty() {
             return servers().isEmpty();
         }
     }
 
     /** One method for each kind of condition, so that a new kind does not compile until every visitor handles it. */
     interface Visitor<R> {
-        R unreachable(ServerCondition.Silent condition);
+        R unreachable(ServerCondition.Unreachable condition);
 
         R running(ServerCondition.Running condition);
 
-        R jetStreamEnabled(ServerCondition.Answering condition);
+        R jetStreamEnabled(ServerCondition.JetStreamEnabled condition);
 
         R restarted(ServerCondition.Restarted condition);
 
         R reconfigured(ServerCondition.Reconfigured condition);
 
-        R runsVersion(ServerCondition.RunsRelease condition);
+        R runsVersion(ServerCondition.RunsVersion condition);
 
         R serverTagged(ServerCondition.ServerTagged condition);
 
-        R jetStreamDisabled(ServerCondition.SwitchedOff condition);
+        R jetStreamDisabled(ServerCondition.JetStreamDisabled condition);
 
-        R metaLeaderElected(MetaCondition.MetaLed condition);
+        R metaLeaderElected(MetaCondition.MetaLeaderElected condition);
 
-        R noMetaLeaderClaim(MetaCondition.NobodyLeads condition);
+        R noMetaLeaderClaim(MetaCondition.NoMetaLeaderClaim condition);
 
-        R metaSnapshotSaved(MetaCondition.MetaSaved condition);
+        R metaSnapshotSaved(MetaCondition.MetaSnapshotSaved condition);
 
-        R noMetaLeaderKnown(MetaCondition.NoMetaLeader condition);
+        R noMetaLeaderKnown(MetaCondition.NoMetaLeaderKnown condition);
 
         R metaMember(MetaCondition.MetaMember condition);
 
@@ -157,28 +157,28 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
 
         R notMetaPeer(MetaCondition.NotMetaPeer condition);
 
-        R reportedOffline(MetaCondition.KnownDead condition);
+        R reportedOffline(MetaCondition.ReportedOffline condition);
 
         R metaLeaderAmong(MetaCondition.MetaLeaderAmong condition);
 
-        R quorumWithout(MetaCondition.MajorityWithout condition);
+        R quorumWithout(MetaCondition.QuorumWithout condition);
 
-        R replicaHasSequence(StreamCondition.CopyHeld condition);
+        R replicaHasSequence(StreamCondition.ReplicaHasSequence condition);
 
-        R streamNeverWritten(StreamCondition.NothingHeld condition);
+        R streamNeverWritten(StreamCondition.StreamNeverWritten condition);
 
         R streamTagged(StreamCondition.StreamTagged condition);
 
         R streamScaled(StreamCondition.StreamScaled condition);
 
-        R streamFullyReplicated(StreamCondition.StreamWhole condition);
+        R streamFullyReplicated(StreamCondition.StreamFullyReplicated condition);
 
         R streamCurrent(StreamCondition.StreamCurrent condition);
 
-        R streamNotOnServers(StreamCondition.StreamOff condition);
+        R streamNotOnServers(StreamCondition.StreamNotOnServers condition);
 
-        R streamLeaderAmong(StreamCondition.StreamLed condition);
+        R streamLeaderAmong(StreamCondition.StreamLeaderAmong condition);
 
-        R streamWithoutPeer(StreamCondition.StreamOffPeer condition);
+        R streamWithoutPeer(StreamCondition.StreamWithoutPeer condition);
     }
 }

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.steps;
 
-import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
-import static io.stretchc.recovery.steps.Trait.CONFIGURES;
+import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.RESTARTS_SERVER;
 import static io.stretchc.recovery.steps.Trait.RETAGS_SERVER;
 
@@ -11,7 +11,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.release.ServerFact;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.Set;
 @JsonTypeName("configure_server")
 public record ConfigureServer(
         @JsonProperty("server") ServerName server,
-        @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags,
+        @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
         @JsonProperty("restart") boolean restart)
         implements Action.OnServer {
     /**
@@ -61,9 +61,9 @@ public record ConfigureServer(
 
     @Override
     public Set<Trait> traits() {
-        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS_SERVER, CONFIGURES);
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS_SERVER, CONFIGURES_SERVER);
         // A reload is never skipped: a server that has reloaded since the plan was made may have read another file.
-        traits.add(restart ? RESTARTS_SERVER : CALLED_IN_ANY_CASE);
+        traits.add(restart ? RESTARTS_SERVER : NEVER_SKIPPED);
         return traits;
     }
 

@@ -6,8 +6,8 @@ import io.stretchc.cluster.safety.RestartSafety;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /** A condition on the meta group. */
@@ -18,7 +18,7 @@ public sealed interface MetaCondition extends Condition {
      * claims to lead for 10 to 20 s (2.10.27, 2.15.1).
      */
     @JsonTypeName("meta_led")
-    record MetaLed() implements MetaCondition {
+    record MetaLeaderElected() implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.ungrouped()
@@ -34,7 +34,7 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
+        public String describe() {
             return "one server claims to be the meta leader, and enough members answer to follow it";
         }
 
@@ -49,14 +49,14 @@ public sealed interface MetaCondition extends Condition {
      * s (2.10.27, 2.15.1).
      */
     @JsonTypeName("nobody_leads")
-    record NobodyLeads() implements MetaCondition {
+    record NoMetaLeaderClaim() implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.meta().now().claims().isEmpty();
         }
 
         @Override
-        public String sentence() {
+        public String describe() {
             return "no server claims to be the meta leader";
         }
 
@@ -79,19 +79,20 @@ public sealed interface MetaCondition extends Condition {
      * it (2.12.15).
      */
     @JsonTypeName("meta_saved")
-    record MetaSaved(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition, Condition.OfServers {
+    record MetaSnapshotSaved(@JsonProperty("servers") List<ServerName> servers)
+            implements MetaCondition, Condition.OfServers {
         @Override
         public boolean holds(ClusterSnapshot snapshot, ServerName server) {
             return snapshot.server(server)
                     .map(state -> state.now().meta())
                     .map(ServerState.MetaView::log)
-                    .filter(log -> log.unsaved() > 0)
+                    .filter(log -> log.entriesSinceSnapshot() > 0)
                     .isEmpty();
         }
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.text(
+            return Messages.format(
                     "%s [has|have] saved all decisions of the meta group, which takes up to a minute", subset);
         }
 
@@ -106,7 +107,7 @@ public sealed interface MetaCondition extends Condition {
      * with {@code raft: leader is known} (2.15).
      */
     @JsonTypeName("no_meta_leader")
-    record NoMetaLeader() implements MetaCondition {
+    record NoMetaLeaderKnown() implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.meta().now().claims().isEmpty()
@@ -116,7 +117,7 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
+        public String describe() {
             return "no server names a meta leader";
         }
 
@@ -136,12 +137,12 @@ public sealed interface MetaCondition extends Condition {
     record MetaMember(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return hasMetaLeader(snapshot) && snapshot.meta().counts(server);
+            return hasMetaLeader(snapshot) && snapshot.meta().hasMember(server);
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("the meta leader lists `%s`", server);
+        public String describe() {
+            return Messages.format("the meta leader lists `%s`", server);
         }
 
         @Override
@@ -159,13 +160,13 @@ public sealed interface MetaCondition extends Condition {
             if (snapshot.ungrouped()) {
                 return true;
             }
-            return new MetaLed().holds(snapshot)
+            return new MetaLeaderElected().holds(snapshot)
                     && snapshot.meta().members().stream().anyMatch(member -> member.keepsUp() && member.is(server));
         }
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.text("%s [is a current member|are current members] of the meta group", subset);
+            return Messages.format("%s [is a current member|are current members] of the meta group", subset);
         }
 
         @Override
@@ -193,7 +194,7 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
+        public String describe() {
             return "no server has a lowered quorum";
         }
 
@@ -209,12 +210,12 @@ public sealed interface MetaCondition extends Condition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.ungrouped()
-                    || (hasMetaLeader(snapshot) && !snapshot.meta().counts(server));
+                    || (hasMetaLeader(snapshot) && !snapshot.meta().hasMember(server));
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("the meta leader does not list `%s`", server);
+        public String describe() {
+            return Messages.format("the meta leader does not list `%s`", server);
         }
 
         @Override
@@ -228,12 +229,12 @@ public sealed interface MetaCondition extends Condition {
     record NotMetaPeer(@JsonProperty("peer") String peerId) implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return hasMetaLeader(snapshot) && !snapshot.meta().counts(peerId);
+            return hasMetaLeader(snapshot) && !snapshot.meta().hasMember(peerId);
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("the meta leader does not list the peer `%s`", peerId);
+        public String describe() {
+            return Messages.format("the meta leader does not list the peer `%s`", peerId);
         }
 
         @Override
@@ -247,10 +248,11 @@ public sealed interface MetaCondition extends Condition {
      * online for 150 to 240 s, and would keep the dead replica of a stream that is scaled down (2.10.27).
      */
     @JsonTypeName("known_dead")
-    record KnownDead(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition, Condition.OfServers {
+    record ReportedOffline(@JsonProperty("servers") List<ServerName> servers)
+            implements MetaCondition, Condition.OfServers {
         @Override
         public boolean holds(ClusterSnapshot snapshot, ServerName server) {
-            return new MetaLed().holds(snapshot)
+            return new MetaLeaderElected().holds(snapshot)
                     && snapshot.meta().members().stream()
                             .filter(member -> member.is(server))
                             .allMatch(member -> member.now().offline());
@@ -258,7 +260,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.text(
+            return Messages.format(
                     "the meta leader reports %s as offline, which takes up to four minutes after a crash", subset);
         }
 
@@ -268,7 +270,7 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public List<ServerName> silent() {
+        public List<ServerName> unreachableServers() {
             return servers;
         }
     }
@@ -283,8 +285,8 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return "the meta leader is " + (servers.size() == 1 ? "" : "one of ") + Messages.all(servers);
+        public String describe() {
+            return "the meta leader is " + (servers.size() == 1 ? "" : "one of ") + Messages.quoteAll(servers);
         }
 
         @Override
@@ -298,31 +300,31 @@ public sealed interface MetaCondition extends Condition {
      * RestartSafety#allowsRestart}.
      */
     @JsonTypeName("majority_without")
-    record MajorityWithout(@JsonProperty("server") ServerName server) implements MetaCondition {
+    record QuorumWithout(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return RestartSafety.of(snapshot, server).allowsRestart();
         }
 
         @Override
-        public String open(ClusterSnapshot snapshot) {
+        public String describeUnmet(ClusterSnapshot snapshot) {
             List<String> consumers = RestartSafety.of(snapshot, server).findBlockingConsumers();
             return consumers.isEmpty()
-                    ? sentence()
-                    : sentence() + ", and so does the consumer " + Messages.of(consumers.get(0));
+                    ? describe()
+                    : describe() + ", and so does the consumer " + Messages.quote(consumers.get(0));
         }
 
         /**
          * Returns whether the stream keeps a quorum of reachable, current replicas without the server. Where it cannot,
          * all its other replicas must be reachable and current.
          */
-        public boolean keeps(ClusterSnapshot snapshot, StreamState stream) {
+        public boolean hasEnoughCurrentReplicas(ClusterSnapshot snapshot, StreamState stream) {
             return RestartSafety.of(snapshot, server).hasEnoughCurrentReplicas(stream);
         }
 
         @Override
-        public String sentence() {
-            return Messages.text(
+        public String describe() {
+            return Messages.format(
                     "the meta group and every stream with three replicas or more keep a current majority without `%s`",
                     server);
         }

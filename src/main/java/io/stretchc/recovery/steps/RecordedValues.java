@@ -3,7 +3,7 @@ package io.stretchc.recovery.steps;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
@@ -27,24 +27,25 @@ public final class RecordedValues {
      *
      * @param approved the corresponding step of the approved plan, or null if it has none
      */
-    public static List<StreamSettingChange> unapproved(Step step, @Nullable Step approved) {
+    public static List<StreamSettingChange> findUnapprovedChanges(Step step, @Nullable Step approved) {
         if (!(step.action() instanceof EditStream edit)) {
             return List.of();
         }
         if (approved == null || !(approved.action() instanceof EditStream approvedEdit)) {
-            return edit.changes();
+            return edit.settingChanges();
         }
-        return edit.changes().stream()
+        return edit.settingChanges().stream()
                 .filter(change -> !isCoveredBy(approvedEdit, change))
                 .toList();
     }
 
     private static boolean isCoveredBy(EditStream approved, StreamSettingChange change) {
-        if (approved.changes().isEmpty()) {
+        if (approved.settingChanges().isEmpty()) {
             // Plans of older stretchc versions record only the names of the fields.
             return approved.settings().contains(change.field());
         }
-        return approved.changes().stream().anyMatch(other -> other.setting().equals(change.setting()));
+        return approved.settingChanges().stream()
+                .anyMatch(other -> other.setting().equals(change.setting()));
     }
 
     /**
@@ -52,20 +53,20 @@ public final class RecordedValues {
      *
      * @param steps the steps of the plan that concern this stream
      */
-    public static List<String> conflicts(StreamState stream, List<Step> steps, ClusterSnapshot snapshot) {
+    public static List<String> describeConflicts(StreamState stream, List<Step> steps, ClusterSnapshot snapshot) {
         var conflicts = new ArrayList<String>();
         for (Step step : steps) {
             if (step.action() instanceof EditStream edit) {
-                conflicts.addAll(edit.conflictsIn(stream.config().json()));
+                conflicts.addAll(edit.describeConflicts(stream.config().json()));
             }
         }
         String path = StreamId.of(stream).path();
         findContradictedPrecondition(StreamScaled.class, steps, snapshot)
-                .ifPresent(old -> conflicts.add(Messages.text(
+                .ifPresent(old -> conflicts.add(Messages.format(
                         "in the stream `%s`, `replicas` is `%s`, but the plan changes it from `%s`",
                         path, stream.config().replicas(), old.replicas())));
         findContradictedPrecondition(StreamTagged.class, steps, snapshot)
-                .ifPresent(old -> conflicts.add(Messages.text(
+                .ifPresent(old -> conflicts.add(Messages.format(
                         "in the stream `%s`, `placement.tags` is %s, but the plan changes it from %s",
                         path, stream.config().placementTags(), old.tags())));
         return conflicts;

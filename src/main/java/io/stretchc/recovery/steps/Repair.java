@@ -1,6 +1,6 @@
 package io.stretchc.recovery.steps;
 
-import static io.stretchc.recovery.steps.Trait.LAPSES;
+import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import java.time.Duration;
@@ -19,7 +19,7 @@ public enum Repair {
      * Restarts a server that is reachable but does not become current. Until a restart, some servers did not learn the
      * subject on which the leader receives replies (2.10.27).
      */
-    START_AGAIN(
+    RESTART_STUCK_SERVER(
             Duration.ofSeconds(30),
             "a server answers, but does not become a current member",
             "it is started once more",
@@ -28,7 +28,7 @@ public enum Repair {
      * Elects another stream leader when a replica makes no progress. In a cluster with 2.14.10 servers, a 2.15.3 leader
      * stopped sending to a restarted replica.
      */
-    LEAD_ANEW(
+    REPLACE_STALLED_LEADER(
             Duration.ofSeconds(5),
             "a replica gets no more messages from its leader",
             "another server leads the stream",
@@ -37,7 +37,7 @@ public enum Repair {
      * Scales a stream down to its peers and back up. The meta leader does not replace a replica that was removed before
      * it knew of a suitable server (2.12.15).
      */
-    REFILL(
+    RESCALE_STREAM(
             Duration.ofSeconds(15),
             "a stream lacks replicas, and no server takes the free place",
             "it is scaled to its members, and back",
@@ -47,7 +47,7 @@ public enum Repair {
      * new peer until its term has caught up. This happened after all former peers had lost their disks, one of them
      * twice (2.15.3).
      */
-    ELECT_ANEW(
+    ADVANCE_RAFT_TERM(
             Duration.ofSeconds(5),
             "the meta leader refuses the leader of a stream or consumer",
             "it is elected again",
@@ -57,7 +57,7 @@ public enum Repair {
      * moving stream can hand over before the new peers know each other. They then count only the votes of former peers,
      * and for minutes keep the one that could win from standing for election (2.12.15).
      */
-    TELL_MEMBERS(
+    RESEND_STREAM_CONFIG(
             Duration.ofSeconds(10),
             "enough members of a stream answer, and none leads it",
             "its settings are sent once more, which tells them who its members are",
@@ -66,7 +66,7 @@ public enum Repair {
      * Transfers the leadership of a moving stream to one of its new peers. A distant leader always sees the new peers
      * some entries behind, and therefore never drops the former ones.
      */
-    LEAD_ELSEWHERE(
+    MOVE_LEADER_TO_NEW_PEER(
             Duration.ofSeconds(5),
             "former members stay in the groups of a stream",
             "one of the new members leads it",
@@ -75,7 +75,7 @@ public enum Repair {
      * Scales a consumer down to one replica and back up. The peers of a consumer that has moved count the former peers
      * again if all of them are killed soon after the move (2.14.10).
      */
-    LEAD_CONSUMER(
+    RESCALE_CONSUMER(
             Duration.ofSeconds(30),
             "enough members of a consumer answer, and none leads it, or it lacks replicas",
             "it is scaled to one replica, and back",
@@ -85,10 +85,10 @@ public enum Repair {
      */
     REPEAT_REMOVAL(Duration.ZERO, "a removed server is a member again", "it is removed again", "remove a server again"),
     /** Requests another rescue. A rescue expires after five minutes, on each server separately (2.15). */
-    RESCUE_AGAIN(
+    RENEW_RESCUE(
             Duration.ofSeconds(2), "the rescue ends too soon", "another one is requested", "request another rescue"),
     /** Repeats a leader transfer that a later election has undone. The winner of an election is random. */
-    LEAD_AGAIN(
+    REPEAT_LEADER_MOVE(
             Duration.ofSeconds(10),
             "an election has undone the move of a leader",
             "it is repeated",
@@ -107,7 +107,7 @@ public enum Repair {
     }
 
     /** Returns the warning of a plan that lists the repairs that its steps may need, or empty if they need none. */
-    public static Optional<String> announced(Collection<Step> steps) {
+    public static Optional<String> describePossibleRepairs(Collection<Step> steps) {
         List<String> announcements = Arrays.stream(values())
                 .filter(repair -> steps.stream().anyMatch(step -> repair.mayBeNeededBy(step.action())))
                 .map(repair -> repair.announcement)
@@ -121,23 +121,24 @@ public enum Repair {
     }
 
     /** Returns how long the symptom must last before the repair is made. */
-    public Duration after() {
+    public Duration delay() {
         return delay;
     }
 
     /** Describes the symptom and the remedy, for the journal and the operator. */
-    public String note() {
+    public String describe() {
         return symptom + ": " + remedy;
     }
 
     private boolean mayBeNeededBy(Action action) {
         return switch (this) {
-            case START_AGAIN -> action.starts() != null || action.restarts() != null;
-            case LEAD_ANEW -> action.restarts() != null;
-            case REFILL, ELECT_ANEW, TELL_MEMBERS, LEAD_ELSEWHERE, LEAD_CONSUMER -> action.awaitedReplicas() > 0;
-            case REPEAT_REMOVAL -> action.leavesMetaGroup() != null;
-            case RESCUE_AGAIN -> action.is(LAPSES);
-            case LEAD_AGAIN -> action.is(MOVES_LEADER);
+            case RESTART_STUCK_SERVER -> action.startedServer() != null || action.restartedServer() != null;
+            case REPLACE_STALLED_LEADER -> action.restartedServer() != null;
+            case RESCALE_STREAM, ADVANCE_RAFT_TERM, RESEND_STREAM_CONFIG, MOVE_LEADER_TO_NEW_PEER, RESCALE_CONSUMER ->
+                action.awaitedReplicas() > 0;
+            case REPEAT_REMOVAL -> action.removedMetaPeer() != null;
+            case RENEW_RESCUE -> action.is(EXPIRES);
+            case REPEAT_LEADER_MOVE -> action.is(MOVES_LEADER);
         };
     }
 }

@@ -7,7 +7,7 @@ import static io.stretchc.recovery.steps.Trait.RETAGS_SERVER;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -21,10 +21,10 @@ import java.util.Set;
 @JsonTypeName("retag_server")
 public record RetagServer(
         @JsonProperty("server") ServerName server,
-        @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements Action.OnServer {
+        @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements Action.OnServer {
     @Override
     public String title() {
-        return "Give the server " + server + " the tags " + Listing.joinTags(tags) + ", by a reload";
+        return "Give the server " + server + " the tags " + NameLists.joinTags(tags) + ", by a reload";
     }
 
     @Override

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -17,7 +17,8 @@ import java.util.function.Predicate;
 public sealed interface ServerCondition extends Condition {
     /** None of the servers is reachable. */
     @JsonTypeName("silent")
-    record Silent(@JsonProperty("servers") List<ServerName> servers) implements ServerCondition, Condition.OfServers {
+    record Unreachable(@JsonProperty("servers") List<ServerName> servers)
+            implements ServerCondition, Condition.OfServers {
         @Override
         public boolean holds(ClusterSnapshot snapshot, ServerName server) {
             return snapshot.server(server).isEmpty();
@@ -25,7 +26,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.text("no answer from %s", subset);
+            return Messages.format("no answer from %s", subset);
         }
 
         @Override
@@ -34,7 +35,7 @@ public sealed interface ServerCondition extends Condition {
         }
 
         @Override
-        public List<ServerName> silent() {
+        public List<ServerName> unreachableServers() {
             return servers;
         }
     }
@@ -49,7 +50,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.text("%s [runs|run]", subset);
+            return Messages.format("%s [runs|run]", subset);
         }
 
         @Override
@@ -60,7 +61,7 @@ public sealed interface ServerCondition extends Condition {
 
     /** All the servers are reachable members of the cluster, with JetStream enabled. */
     @JsonTypeName("answering")
-    record Answering(@JsonProperty("servers") List<ServerName> servers)
+    record JetStreamEnabled(@JsonProperty("servers") List<ServerName> servers)
             implements ServerCondition, Condition.OfServers {
         @Override
         public boolean holds(ClusterSnapshot snapshot, ServerName server) {
@@ -69,7 +70,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.text("%s [answers|answer]", subset);
+            return Messages.format("%s [answers|answer]", subset);
         }
 
         @Override
@@ -78,7 +79,7 @@ public sealed interface ServerCondition extends Condition {
         }
 
         @Override
-        public List<ServerName> answering() {
+        public List<ServerName> reachableServers() {
             return servers;
         }
     }
@@ -91,19 +92,19 @@ public sealed interface ServerCondition extends Condition {
     @JsonTypeName("restarted")
     record Restarted(
             @JsonProperty("server") ServerName server,
-            @JsonProperty("run") @Key(mayBeEmpty = true) String formerServerId)
+            @JsonProperty("run") @Stored(mayBeEmpty = true) String formerServerId)
             implements ServerCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return new Answering(List.of(server)).holds(snapshot)
+            return new JetStreamEnabled(List.of(server)).holds(snapshot)
                     && snapshot.server(server)
                             .map(state -> !state.now().id().equals(formerServerId))
                             .orElse(false);
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("`%s` was restarted, and answers", server);
+        public String describe() {
+            return Messages.format("`%s` was restarted, and answers", server);
         }
 
         @Override
@@ -121,19 +122,21 @@ public sealed interface ServerCondition extends Condition {
     @JsonTypeName("reconfigured")
     record Reconfigured(
             @JsonProperty("server") ServerName server,
-            @JsonProperty("before") @Key(mayBeEmpty = true) String formerLoadTime)
+
+            @JsonProperty("before") @Stored(mayBeEmpty = true)
+            String formerLoadTime)
             implements ServerCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.server(server)
-                    .map(state -> state.now().configured())
+                    .map(state -> state.now().configLoadTime())
                     .filter(loadTime -> !loadTime.equals(formerLoadTime))
                     .isPresent();
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("`%s` has read its configuration again", server);
+        public String describe() {
+            return Messages.format("`%s` has read its configuration again", server);
         }
 
         @Override
@@ -149,7 +152,7 @@ public sealed interface ServerCondition extends Condition {
 
     /** The server is reachable and runs this version of nats-server. */
     @JsonTypeName("runs_release")
-    record RunsRelease(
+    record RunsVersion(
             @JsonProperty("server") ServerName server,
             @JsonProperty("version") ServerVersion version) implements ServerCondition {
         @Override
@@ -161,8 +164,8 @@ public sealed interface ServerCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("`%s` answers, and runs nats-server %s", server, version);
+        public String describe() {
+            return Messages.format("`%s` answers, and runs nats-server %s", server, version);
         }
 
         @Override
@@ -175,16 +178,17 @@ public sealed interface ServerCondition extends Condition {
     @JsonTypeName("server_tagged")
     record ServerTagged(
             @JsonProperty("server") ServerName server,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements ServerCondition {
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags)
+            implements ServerCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return isClusterMemberWith(snapshot, server, state -> Tag.same(state.tags(), tags));
+            return isClusterMemberWith(snapshot, server, state -> Tag.areEquivalent(state.tags(), tags));
         }
 
         @Override
-        public String sentence() {
-            return Messages.of(server)
-                    + (tags.isEmpty() ? " runs without tags" : " runs with the tags " + Messages.all(tags));
+        public String describe() {
+            return Messages.quote(server)
+                    + (tags.isEmpty() ? " runs without tags" : " runs with the tags " + Messages.quoteAll(tags));
         }
 
         @Override
@@ -198,15 +202,15 @@ public sealed interface ServerCondition extends Condition {
      * group.
      */
     @JsonTypeName("switched_off")
-    record SwitchedOff(@JsonProperty("server") ServerName server) implements ServerCondition {
+    record JetStreamDisabled(@JsonProperty("server") ServerName server) implements ServerCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return isClusterMemberWith(snapshot, server, state -> state.jetstream() == JetStream.DISABLED);
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("`%s` answers with its JetStream switched off", server);
+        public String describe() {
+            return Messages.format("`%s` answers with its JetStream switched off", server);
         }
 
         @Override

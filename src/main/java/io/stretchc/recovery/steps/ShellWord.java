@@ -14,23 +14,23 @@ public final class ShellWord {
     private ShellWord() {}
 
     /** Returns the word in single quotes, or unchanged if it needs none. */
-    public static String of(String word) {
-        if (!word.isEmpty() && has(word, SAFE_PUNCTUATION)) {
+    public static String quote(String word) {
+        if (!word.isEmpty() && consistsOf(word, SAFE_PUNCTUATION)) {
             return word;
         }
         return "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Quotes the words and joins them to a command line. */
-    public static String line(String... words) {
-        return Arrays.stream(words).map(ShellWord::of).collect(Collectors.joining(" "));
+    public static String joinQuoted(String... words) {
+        return Arrays.stream(words).map(ShellWord::quote).collect(Collectors.joining(" "));
     }
 
     /**
-     * Splits a command line that {@link #line} wrote into its words. Returns empty for any other line, because a shell
+     * Splits a command line that {@link #joinQuoted} wrote into its words. Returns empty for any other line, because a shell
      * might interpret parts of it.
      */
-    public static Optional<List<String>> words(String line) {
+    public static Optional<List<String>> splitLine(String line) {
         var words = new ArrayList<String>();
         var word = new StringBuilder();
         boolean inQuotes = false;
@@ -49,12 +49,12 @@ public final class ShellWord {
             }
         }
         words.add(word.toString());
-        boolean isCanonical = line(words.toArray(String[]::new)).equals(line);
+        boolean isCanonical = joinQuoted(words.toArray(String[]::new)).equals(line);
         return isCanonical ? Optional.of(List.copyOf(words)) : Optional.empty();
     }
 
     /** Returns whether the text consists only of ASCII letters, digits and the given punctuation. */
-    public static boolean has(String text, String punctuation) {
+    public static boolean consistsOf(String text, String punctuation) {
         return text.chars().allMatch(c -> isAsciiLetterOrDigit(c) || punctuation.indexOf(c) >= 0);
     }
 

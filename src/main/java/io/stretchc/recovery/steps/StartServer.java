@@ -3,10 +3,10 @@ package io.stretchc.recovery.steps;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.EMPTIES_STORE;
-import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
-import static io.stretchc.recovery.steps.Trait.FORCES;
-import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_META_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_UNREACHABLE;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_WITHOUT_META_LEADER;
+import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.STARTS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -44,17 +44,17 @@ public record StartServer(
     public Set<Trait> traits() {
         Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, ADDS_VOTES, STARTS_SERVER);
         if (blank) {
-            traits.add(FORCES_WITHOUT_META_LEADER);
+            traits.add(OVERRIDES_WITHOUT_META_LEADER);
         }
         if (blank && role == Role.SERVER) {
             traits.add(EMPTIES_STORE);
         }
         if (role.votesOnly()) {
-            traits.add(FORCES);
+            traits.add(OVERRIDES_UNREACHABLE);
         }
         if (role == Role.STAND_IN) {
             // A stand-in has the peer id of the server that it replaces, so the two can never both run.
-            traits.add(EXCLUDES_RETURN);
+            traits.add(PREVENTS_REJOIN);
         }
         return traits;
     }

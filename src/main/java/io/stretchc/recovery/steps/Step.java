@@ -1,7 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the plan has the step at this position
  */
 public record Step(
-        @JsonProperty("id") @Key(pattern = "[A-Za-z0-9_.~-]+")
+        @JsonProperty("id") @Stored(pattern = "[A-Za-z0-9_.~-]+")
         StepId id,
 
         @JsonProperty("action") Action action,
-        @JsonProperty("before") @Key(mayBeEmpty = true) List<Condition> before,
-        @JsonProperty("after") @Key(mayBeEmpty = true) List<Condition> after,
+        @JsonProperty("before") @Stored(mayBeEmpty = true) List<Condition> before,
+        @JsonProperty("after") @Stored(mayBeEmpty = true) List<Condition> after,
         @JsonProperty("within_seconds") Duration within,
         @JsonProperty("risk") Risk risk,
         @JsonProperty("undo") @Nullable String undo,
         @JsonProperty("by_hand") ByHand byHand,
-        @JsonProperty("reason") @Key(mayBeEmpty = true) String reason) {
+        @JsonProperty("reason") @Stored(mayBeEmpty = true) String reason) {
     public Step {
         if (byHand.commands().size() != action.commands().size()) {
             throw new IllegalArgumentException("a step lacks the commands for doing it by hand");

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.steps;
 
-import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.STOPS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -32,6 +32,6 @@ public record StopServer(
 
     @Override
     public Set<Trait> traits() {
-        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, STOPS_SERVER, CALLED_IN_ANY_CASE);
+        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, STOPS_SERVER, NEVER_SKIPPED);
     }
 }

@@ -1,24 +1,24 @@
 package io.stretchc.recovery.steps;
 
-import static io.stretchc.recovery.steps.Trait.CALLED_IN_ANY_CASE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
-import static io.stretchc.recovery.steps.Trait.CREATES;
+import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
-import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
-import static io.stretchc.recovery.steps.Trait.FORCES;
-import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_STREAM_QUORUM;
 import static io.stretchc.recovery.steps.Trait.KEEPS_LEADER;
-import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_UNREACHABLE;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_WITHOUT_STREAM_QUORUM;
+import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
+import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.compile.StreamEditOptions;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -34,7 +34,7 @@ public sealed interface StreamAction extends Action {
 
     /** Returns the kind of the action together with its components other than the stream. */
     @Override
-    Object likeness();
+    Object equivalenceKey();
 
     @Override
     default Phase phase() {
@@ -45,10 +45,10 @@ public sealed interface StreamAction extends Action {
     @JsonTypeName("move_stream")
     record MoveStream(
             StreamId stream,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamAction {
         @Override
         public String title() {
-            return "Move " + stream.title() + " to " + Listing.joinTags(tags);
+            return "Move " + stream.title() + " to " + NameLists.joinTags(tags);
         }
 
         @Override
@@ -58,7 +58,7 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CHANGES_REPLICAS, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM);
+            return EnumSet.of(CHANGES_REPLICAS, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -67,7 +67,7 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public Object likeness() {
+        public Object equivalenceKey() {
             return List.of(MoveStream.class, tags);
         }
     }
@@ -81,7 +81,7 @@ public sealed interface StreamAction extends Action {
             StreamId stream, @JsonProperty("replicas") int replicas) implements StreamAction {
         @Override
         public String title() {
-            return "Scale " + stream.title() + " to " + Messages.count(replicas, "replica");
+            return "Scale " + stream.title() + " to " + Messages.formatCount(replicas, "replica");
         }
 
         @Override
@@ -92,7 +92,7 @@ public sealed interface StreamAction extends Action {
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    CHANGES_REPLICAS, KEEPS_LEADER, EXCLUDES_RETURN, DISTURBS_LEADERS, FORCES_WITHOUT_STREAM_QUORUM);
+                    CHANGES_REPLICAS, KEEPS_LEADER, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -101,7 +101,7 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public Object likeness() {
+        public Object equivalenceKey() {
             return List.of(ScaleStream.class, replicas);
         }
     }
@@ -111,11 +111,11 @@ public sealed interface StreamAction extends Action {
     record CreateStream(
             StreamId stream,
             @JsonProperty("replicas") int replicas,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags)
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags)
             implements StreamAction {
         @Override
         public String title() {
-            return "Create " + stream.title() + " at " + Listing.joinTags(tags);
+            return "Create " + stream.title() + " at " + NameLists.joinTags(tags);
         }
 
         @Override
@@ -125,7 +125,7 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CREATES);
+            return EnumSet.of(CREATES_STREAM);
         }
 
         @Override
@@ -134,7 +134,7 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public Object likeness() {
+        public Object equivalenceKey() {
             return List.of(CreateStream.class, replicas, tags);
         }
     }
@@ -144,14 +144,16 @@ public sealed interface StreamAction extends Action {
      * covers these settings, so the step is never skipped.
      *
      * @param settings the fields of the JetStream API that change, such as {@code max_age}
-     * @param changes the old and new value of each setting; the old value is a precondition. Plans of older stretchc
+     * @param settingChanges the old and new value of each setting; the old value is a precondition. Plans of older stretchc
      *     versions record none, and their step takes the new values from the topology
      */
     @JsonTypeName("edit_stream")
     record EditStream(
             StreamId stream,
             @JsonProperty("settings") List<String> settings,
-            @JsonProperty("changes") @Key(optional = true) List<StreamSettingChange> changes)
+
+            @JsonProperty("changes") @Stored(optional = true)
+            List<StreamSettingChange> settingChanges)
             implements StreamAction {
         /** Creates the action without recorded values, as plans of older stretchc versions contain it. */
         public EditStream(StreamId stream, List<String> settings) {
@@ -180,61 +182,64 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CALLED_IN_ANY_CASE);
+            return EnumSet.of(NEVER_SKIPPED);
         }
 
         /** Returns no command if {@code nats stream edit} lacks an option for one of the changes. */
         @Override
         public List<NatsCommand> commands() {
-            if (changes.isEmpty()) {
+            if (settingChanges.isEmpty()) {
                 return List.of(NatsCommand.REQUEST);
             }
-            return StreamEditOptions.of(changes).isPresent() ? List.of(NatsCommand.EDIT) : List.of();
+            return StreamEditOptions.of(settingChanges).isPresent() ? List.of(NatsCommand.EDIT) : List.of();
         }
 
         @Override
-        public Object likeness() {
-            return List.of(EditStream.class, settings, changes);
+        public Object equivalenceKey() {
+            return List.of(EditStream.class, settings, settingChanges);
         }
 
         /** Describes the recorded old values as a sentence without a full stop. Returns empty if none are recorded. */
         public Optional<String> describeOldValues() {
-            if (changes.isEmpty()) {
+            if (settingChanges.isEmpty()) {
                 return Optional.empty();
             }
-            String oldValues =
-                    changes.stream().map(StreamSettingChange::describeOldValue).collect(Collectors.joining(", "));
+            String oldValues = settingChanges.stream()
+                    .map(StreamSettingChange::describeOldValue)
+                    .collect(Collectors.joining(", "));
             return Optional.of(prefixWithStream(oldValues));
         }
 
         /** Describes each changed setting whose value in the configuration is neither the old nor the new one. */
-        public List<String> conflictsIn(String configJson) {
-            return changes.stream()
+        public List<String> describeConflicts(String configJson) {
+            return settingChanges.stream()
                     .flatMap(change -> change.conflictIn(configJson).stream())
                     .map(this::prefixWithStream)
                     .toList();
         }
 
         private String prefixWithStream(String text) {
-            return "in the stream " + Messages.of(stream.path()) + ", " + text;
+            return "in the stream " + Messages.quote(stream.path()) + ", " + text;
         }
     }
 
     /**
      * Waits until a stream has a leader, all its replicas are current, and it has reached the recorded sequence.
      *
-     * @param away the number of replicas that are not awaited, because they are unreachable and are replaced next
+     * @param unavailableReplicas the number of replicas that are not awaited, because they are unreachable and are replaced next
      */
     @JsonTypeName("await_stream")
     record AwaitStream(
             StreamId stream,
             @JsonProperty("replicas") int awaitedReplicas,
-            @JsonProperty("away") @Key(optional = true) int away)
+            @JsonProperty("away") @Stored(optional = true) int unavailableReplicas)
             implements StreamAction {
 
         @Override
         public String title() {
-            String state = away == 0 ? "whole" : "current on " + (awaitedReplicas - away) + " of its servers";
+            String state = unavailableReplicas == 0
+                    ? "whole"
+                    : "current on " + (awaitedReplicas - unavailableReplicas) + " of its servers";
             return "Wait until " + stream.title() + " is " + state;
         }
 
@@ -254,8 +259,8 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public Object likeness() {
-            return List.of(AwaitStream.class, awaitedReplicas, away);
+        public Object equivalenceKey() {
+            return List.of(AwaitStream.class, awaitedReplicas, unavailableReplicas);
         }
 
         @Override
@@ -272,10 +277,10 @@ public sealed interface StreamAction extends Action {
     @JsonTypeName("recreate_stream")
     record RecreateStream(
             StreamId stream,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamAction {
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamAction {
         @Override
         public String title() {
-            return "Create " + stream.title() + " anew, EMPTY, at " + Listing.joinTags(tags);
+            return "Create " + stream.title() + " anew, EMPTY, at " + NameLists.joinTags(tags);
         }
 
         @Override
@@ -285,7 +290,8 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES);
+            return EnumSet.of(
+                    PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -294,7 +300,7 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public Object likeness() {
+        public Object equivalenceKey() {
             return List.of(RecreateStream.class, tags);
         }
 
@@ -314,14 +320,14 @@ public sealed interface StreamAction extends Action {
     record RestoreStream(
             StreamId stream,
             @JsonProperty("replicas") int replicas,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags,
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
             @JsonProperty("backup") Backup backup)
             implements StreamAction {
         @Override
         public String title() {
             String taken = backup.takenAt().isEmpty() ? "" : "of " + backup.takenAt() + " ";
             return "Restore " + stream.title() + " from the backup " + taken + "in " + backup.path() + ", at "
-                    + Listing.joinTags(tags);
+                    + NameLists.joinTags(tags);
         }
 
         @Override
@@ -331,7 +337,8 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(EXCLUDES_RETURN, DISTURBS_LEADERS, MAKES_ANEW, CREATES, FORCES);
+            return EnumSet.of(
+                    PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -341,7 +348,7 @@ public sealed interface StreamAction extends Action {
 
         /** Every stream has a backup of its own, and only its last sequence affects the simulation. */
         @Override
-        public Object likeness() {
+        public Object equivalenceKey() {
             return List.of(RestoreStream.class, replicas, tags, backup.lastSequence());
         }
 
@@ -354,10 +361,10 @@ public sealed interface StreamAction extends Action {
     /** Makes the leader of a stream step down until one of the preferred servers leads. */
     @JsonTypeName("move_stream_leader")
     record MoveStreamLeader(
-            StreamId stream, @JsonProperty("preferred") List<ServerName> preferred) implements StreamAction {
+            StreamId stream, @JsonProperty("preferred") List<ServerName> preferredLeaders) implements StreamAction {
         @Override
         public String title() {
-            return "Move the leader of " + stream.title() + " to " + Listing.any(preferred);
+            return "Move the leader of " + stream.title() + " to " + NameLists.joinAlternatives(preferredLeaders);
         }
 
         @Override
@@ -376,8 +383,8 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public Object likeness() {
-            return List.of(MoveStreamLeader.class, preferred);
+        public Object equivalenceKey() {
+            return List.of(MoveStreamLeader.class, preferredLeaders);
         }
 
         @Override
@@ -393,20 +400,20 @@ public sealed interface StreamAction extends Action {
      * <p>If there is no such server, the reply is 503/10075 and nothing changes (2.10.27 to 2.15.1). 2.9.10 removes the
      * peer regardless, and so does 2.12.15 when the meta leader is a peer of the stream.
      *
-     * @param peer the peer id
+     * @param peerId the peer id
      * @param server the server name of the peer, or null if it is unknown
      */
     @JsonTypeName("remove_stream_peer")
     record RemoveStreamPeer(
             StreamId stream,
-            @JsonProperty("peer") String peer,
+            @JsonProperty("peer") String peerId,
 
-            @JsonProperty("server") @Key(optional = true) @Nullable
+            @JsonProperty("server") @Stored(optional = true) @Nullable
             ServerName server)
             implements StreamAction {
         @Override
         public String title() {
-            String removed = server == null ? "the nameless peer " + peer : server.text();
+            String removed = server == null ? "the nameless peer " + peerId : server.text();
             return "Give " + stream.title() + " another server instead of " + removed;
         }
 
@@ -417,7 +424,7 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(EXCLUDES_RETURN, DISTURBS_LEADERS);
+            return EnumSet.of(PREVENTS_REJOIN, DISTURBS_LEADERS);
         }
 
         @Override
@@ -426,13 +433,13 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
-        public Object likeness() {
-            return List.of(RemoveStreamPeer.class, leavesStream());
+        public Object equivalenceKey() {
+            return List.of(RemoveStreamPeer.class, removedStreamPeer());
         }
 
         @Override
-        public Peer leavesStream() {
-            return new Peer(peer, server);
+        public Peer removedStreamPeer() {
+            return new Peer(peerId, server);
         }
     }
 
@@ -442,42 +449,42 @@ public sealed interface StreamAction extends Action {
      * action has no observable effect on its own stream.
      *
      * @param stream the origin stream, or a mirror or sourcing stream that must reconnect itself
-     * @param copying the names of the mirrors and sourcing streams, which are in the account of {@code stream}
+     * @param sourcingStreamNames the names of the mirrors and sourcing streams, which are in the account of {@code stream}
      */
     @JsonTypeName("resume_copying")
-    record ResumeCopying(
-            StreamId stream, @JsonProperty("copying") List<String> copying) implements StreamAction {
+    record ResumeSourcing(
+            StreamId stream, @JsonProperty("copying") List<String> sourcingStreamNames) implements StreamAction {
         @Override
         public String title() {
-            return copying.equals(List.of(stream.name()))
+            return sourcingStreamNames.equals(List.of(stream.name()))
                     ? "Let " + stream.title() + " copy again"
-                    : "Resume the copying from " + stream.title() + " to " + String.join(", ", copying);
+                    : "Resume the copying from " + stream.title() + " to " + String.join(", ", sourcingStreamNames);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.resumeCopying(this);
+            return visitor.resumeSourcing(this);
         }
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(DISTURBS_LEADERS, CALLED_IN_ANY_CASE);
+            return EnumSet.of(DISTURBS_LEADERS, NEVER_SKIPPED);
         }
 
         @Override
         public List<NatsCommand> commands() {
-            return Collections.nCopies(copying.size(), NatsCommand.STEP_DOWN);
+            return Collections.nCopies(sourcingStreamNames.size(), NatsCommand.STEP_DOWN);
         }
 
         /** The names of the mirrors and sourcing streams do not affect the simulation. */
         @Override
-        public Object likeness() {
-            return List.of(ResumeCopying.class, copying.size());
+        public Object equivalenceKey() {
+            return List.of(ResumeSourcing.class, sourcingStreamNames.size());
         }
 
         @Override
-        public List<StreamId> copyingStreams() {
-            return copying.stream()
+        public List<StreamId> sourcingStreams() {
+            return sourcingStreamNames.stream()
                     .map(name -> new StreamId(stream.account(), name))
                     .toList();
         }

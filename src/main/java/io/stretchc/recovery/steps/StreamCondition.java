@@ -6,23 +6,23 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.platform.json.Key;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
-/** A condition on one stream. Except for {@link NothingHeld}, it does not hold if the snapshot lacks the stream. */
+/** A condition on one stream. Except for {@link StreamNeverWritten}, it does not hold if the snapshot lacks the stream. */
 public sealed interface StreamCondition extends Condition {
     @Override
     StreamId stream();
 
     /** Returns the kind of the condition together with its components other than the stream. */
     @Override
-    Object likeness(LongUnaryOperator rank);
+    Object equivalenceKey(LongUnaryOperator rank);
 
     /** Returns whether the condition holds for the given state of its stream. */
     boolean holds(ClusterSnapshot snapshot, StreamState state);
@@ -37,14 +37,15 @@ public sealed interface StreamCondition extends Condition {
      * replica.
      */
     @JsonTypeName("copy_held")
-    record CopyHeld(
+    record ReplicaHasSequence(
             StreamId stream,
             @JsonProperty("server") ServerName server,
             @JsonProperty("last_sequence") long lastSequence)
             implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            return new Answering(List.of(server)).holds(snapshot) && hasReachedSequence(state, server, lastSequence);
+            return new JetStreamEnabled(List.of(server)).holds(snapshot)
+                    && hasReachedSequence(state, server, lastSequence);
         }
 
         /**
@@ -52,7 +53,7 @@ public sealed interface StreamCondition extends Condition {
          * them.
          */
         @Override
-        public boolean hopeless(ClusterSnapshot snapshot) {
+        public boolean isUnsatisfiable(ClusterSnapshot snapshot) {
             boolean isUp = snapshot.server(server)
                     .filter(state -> state.jetstream() == JetStream.ENABLED)
                     .isPresent();
@@ -63,8 +64,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("`%s` holds the stream `%s` up to sequence %s", server, stream.name(), lastSequence);
+        public String describe() {
+            return Messages.format("`%s` holds the stream `%s` up to sequence %s", server, stream.name(), lastSequence);
         }
 
         @Override
@@ -73,8 +74,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
-            return List.of(CopyHeld.class, server, rank.applyAsLong(lastSequence));
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(ReplicaHasSequence.class, server, rank.applyAsLong(lastSequence));
         }
     }
 
@@ -82,7 +83,7 @@ public sealed interface StreamCondition extends Condition {
      * No reachable server has a message of the stream, or ever had one. All of them must have reported their streams.
      */
     @JsonTypeName("nothing_held")
-    record NothingHeld(StreamId stream) implements StreamCondition {
+    record StreamNeverWritten(StreamId stream) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.members().stream().noneMatch(server -> server.jetstream() == JetStream.UNKNOWN)
@@ -91,13 +92,13 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            return state.now().copies().stream()
+            return state.now().replicas().stream()
                     .allMatch(replica -> replica.messages() == 0 && replica.lastSequence() == 0);
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("no server holds a message of the stream `%s`", stream.name());
+        public String describe() {
+            return Messages.format("no server holds a message of the stream `%s`", stream.name());
         }
 
         @Override
@@ -106,8 +107,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
-            return List.of(NothingHeld.class);
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(StreamNeverWritten.class);
         }
 
         @Override
@@ -120,15 +121,15 @@ public sealed interface StreamCondition extends Condition {
     @JsonTypeName("stream_tagged")
     record StreamTagged(
             StreamId stream,
-            @JsonProperty("tags") @Key(mayBeEmpty = true) List<String> tags) implements StreamCondition {
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            return Tag.same(state.config().placementTags(), tags);
+            return Tag.areEquivalent(state.config().placementTags(), tags);
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("the stream `%s` has the placement %s", stream.name(), tags);
+        public String describe() {
+            return Messages.format("the stream `%s` has the placement %s", stream.name(), tags);
         }
 
         @Override
@@ -137,7 +138,7 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
+        public Object equivalenceKey(LongUnaryOperator rank) {
             return List.of(StreamTagged.class, tags);
         }
     }
@@ -152,8 +153,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("the stream `%s` is configured with %s [replica|replicas]", stream.name(), replicas);
+        public String describe() {
+            return Messages.format("the stream `%s` is configured with %s [replica|replicas]", stream.name(), replicas);
         }
 
         @Override
@@ -162,7 +163,7 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
+        public Object equivalenceKey(LongUnaryOperator rank) {
             return List.of(StreamScaled.class, replicas);
         }
     }
@@ -176,7 +177,7 @@ public sealed interface StreamCondition extends Condition {
      * reset the consumer when the others leave.
      */
     @JsonTypeName("stream_whole")
-    record StreamWhole(
+    record StreamFullyReplicated(
             StreamId stream,
             @JsonProperty("replicas") int replicas,
             @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
@@ -190,14 +191,14 @@ public sealed interface StreamCondition extends Condition {
 
         private boolean areConsumersReplicated(ClusterSnapshot snapshot, StreamState state) {
             return state.consumers().stream()
-                    .noneMatch(consumer -> consumer.catchingUp(member -> isReachable(snapshot, member))
-                            || consumer.leaderless(member -> isReachable(snapshot, member))
-                            || consumer.lacks(replicas));
+                    .noneMatch(consumer -> consumer.isCatchingUp(member -> isReachable(snapshot, member))
+                            || consumer.isLeaderless(member -> isReachable(snapshot, member))
+                            || consumer.isUnderReplicated(replicas));
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("""
+        public String describe() {
+            return Messages.format("""
         the stream `%s` has a leader and %s [replica|replicas, all current], up to sequence %s or later,
         and no durable consumer lacks a leader or a current replica""", stream.name(), replicas, lastSequence);
         }
@@ -208,8 +209,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
-            return List.of(StreamWhole.class, replicas, rank.applyAsLong(lastSequence));
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(StreamFullyReplicated.class, replicas, rank.applyAsLong(lastSequence));
         }
 
         @Override
@@ -220,7 +221,7 @@ public sealed interface StreamCondition extends Condition {
 
     /**
      * The stream has a leader and at least this number of reachable replicas, all of which are current and have reached
-     * the sequence. Plans use it instead of {@link StreamWhole} while the stream has a dead replica that is replaced
+     * the sequence. Plans use it instead of {@link StreamFullyReplicated} while the stream has a dead replica that is replaced
      * next.
      */
     @JsonTypeName("stream_current")
@@ -246,8 +247,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("""
+        public String describe() {
+            return Messages.format("""
         the stream `%s` has a leader, and %s or more members that answer, all current, up to
         sequence %s or later""", stream.name(), reachableReplicas, lastSequence);
         }
@@ -258,7 +259,7 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
+        public Object equivalenceKey(LongUnaryOperator rank) {
             return List.of(StreamCurrent.class, reachableReplicas, rank.applyAsLong(lastSequence));
         }
 
@@ -270,7 +271,7 @@ public sealed interface StreamCondition extends Condition {
 
     /** The peers of the stream are known, and none of the servers is among them. */
     @JsonTypeName("stream_off")
-    record StreamOff(
+    record StreamNotOnServers(
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
@@ -280,8 +281,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return Messages.text("the stream `%s` has no replica on %s", stream.name(), servers);
+        public String describe() {
+            return Messages.format("the stream `%s` has no replica on %s", stream.name(), servers);
         }
 
         @Override
@@ -290,19 +291,19 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
-            return List.of(StreamOff.class, servers);
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(StreamNotOnServers.class, servers);
         }
 
         @Override
-        public boolean empty() {
+        public boolean isEmpty() {
             return servers.isEmpty();
         }
     }
 
     /** One of the servers leads the stream. */
     @JsonTypeName("stream_led")
-    record StreamLed(
+    record StreamLeaderAmong(
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
@@ -311,9 +312,9 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return "the stream " + Messages.of(stream.name()) + " is led by " + (servers.size() == 1 ? "" : "one of ")
-                    + Messages.all(servers);
+        public String describe() {
+            return "the stream " + Messages.quote(stream.name()) + " is led by "
+                    + (servers.size() == 1 ? "" : "one of ") + Messages.quoteAll(servers);
         }
 
         @Override
@@ -322,14 +323,14 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
-            return List.of(StreamLed.class, servers);
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(StreamLeaderAmong.class, servers);
         }
     }
 
     /** The peers of the stream are known, and the peer id is neither among them nor among those of a consumer. */
     @JsonTypeName("stream_off_peer")
-    record StreamOffPeer(
+    record StreamWithoutPeer(
             StreamId stream, @JsonProperty("peer") String peerId) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
@@ -341,8 +342,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public String sentence() {
-            return Messages.text(
+        public String describe() {
+            return Messages.format(
                     "neither the stream `%s` nor a consumer of it counts the peer `%s`", stream.name(), peerId);
         }
 
@@ -352,8 +353,8 @@ public sealed interface StreamCondition extends Condition {
         }
 
         @Override
-        public Object likeness(LongUnaryOperator rank) {
-            return List.of(StreamOffPeer.class, peerId);
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(StreamWithoutPeer.class, peerId);
         }
     }
 
@@ -371,7 +372,7 @@ public sealed interface StreamCondition extends Condition {
     }
 
     private static boolean hasReachedSequence(StreamState state, ServerName server, long sequence) {
-        return state.now().copies().stream()
+        return state.now().replicas().stream()
                 .anyMatch(replica -> replica.server().equals(server) && replica.lastSequence() >= sequence);
     }
 }

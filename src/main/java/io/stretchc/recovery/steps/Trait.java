@@ -6,29 +6,29 @@ package io.stretchc.recovery.steps;
  */
 public enum Trait {
     /** The action checks which servers are reachable, so every run of a plan repeats it. */
-    COUNTS_SERVERS,
+    CHECKS_REACHABILITY,
     /** The action sends no request. It ends when its postconditions are observed. */
     WAITS,
     /** NATS has no request for the action, so a driver or the operator performs it on the server's host. */
     NEEDS_DRIVER,
     /** After the action, servers that are unavailable can no longer rejoin with their data. */
-    EXCLUDES_RETURN,
+    PREVENTS_REJOIN,
     /**
      * The action overrides unreachable servers, which may be alive but partitioned: it gives the other servers a
      * quorum, or discards data that only the unreachable ones hold.
      */
-    FORCES,
-    /** Like {@link #FORCES}, but only while the meta group has no leader. */
-    FORCES_WITHOUT_META_LEADER,
-    /** Like {@link #FORCES}, but only while the action's stream has no quorum. */
-    FORCES_WITHOUT_STREAM_QUORUM,
+    OVERRIDES_UNREACHABLE,
+    /** Like {@link #OVERRIDES_UNREACHABLE}, but only while the meta group has no leader. */
+    OVERRIDES_WITHOUT_META_LEADER,
+    /** Like {@link #OVERRIDES_UNREACHABLE}, but only while the action's stream has no quorum. */
+    OVERRIDES_WITHOUT_STREAM_QUORUM,
     /** Servers join, leave or restart, or change what they are used for. */
     CHANGES_MEMBERS,
     /** After the action, the meta group has more votes or needs fewer. */
     ADDS_VOTES,
     /** The effect of the action expires after five minutes. */
-    LAPSES,
-    /** The action waits until the effect of an action with {@link #LAPSES} has expired. */
+    EXPIRES,
+    /** The action waits until the effect of an action with {@link #EXPIRES} has expired. */
     AWAITS_EXPIRY,
     /** The action ends only when the meta group has a leader. */
     CONFIRMS_META_LEADER,
@@ -39,11 +39,11 @@ public enum Trait {
     /** The stream keeps its leader, and therefore the replica on that server. */
     KEEPS_LEADER,
     /** The action deletes its stream and creates it again. */
-    MAKES_ANEW,
+    RECREATES_STREAM,
     /** The stream gets other replicas, which must catch up before the next change. */
     CHANGES_REPLICAS,
     /** The stream exists after the action, whether or not it existed before. */
-    CREATES,
+    CREATES_STREAM,
     /** The server is stopped before the action and runs after it. */
     STARTS_SERVER,
     /** The server no longer runs after the action. */
@@ -53,15 +53,15 @@ public enum Trait {
     /** The server gets other tags. */
     RETAGS_SERVER,
     /** The server gets the configuration that the topology compiles to. */
-    CONFIGURES,
+    CONFIGURES_SERVER,
     /** The server's store is deleted. */
     EMPTIES_STORE,
     /** After the action, servers of any older version can run beside the action's server. */
-    SPARES_OLDER_SERVERS,
+    COMPATIBLE_WITH_OLDER_SERVERS,
     /**
      * Every run must perform the action, even if its postconditions seem to hold: either no condition shows its effect,
      * or one observation does not prove it. For example, a meta peer that is not listed can be listed again later
      * (2.12.15), and removing a server that is not a peer changes nothing.
      */
-    CALLED_IN_ANY_CASE
+    NEVER_SKIPPED
 }

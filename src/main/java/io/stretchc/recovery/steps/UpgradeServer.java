@@ -1,16 +1,16 @@
 package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
+import static io.stretchc.recovery.steps.Trait.COMPATIBLE_WITH_OLDER_SERVERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.RESTARTS_SERVER;
-import static io.stretchc.recovery.steps.Trait.SPARES_OLDER_SERVERS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.json.Key;
+import io.stretchc.platform.json.Stored;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -28,7 +28,7 @@ public record UpgradeServer(
         @JsonProperty("role") Role role,
         @JsonProperty("from") ServerVersion from,
         @JsonProperty("to") ServerVersion to,
-        @JsonProperty("guarded") @Key(optional = true) boolean guarded)
+        @JsonProperty("guarded") @Stored(optional = true) boolean guarded)
         implements Action.OnServer {
     /** The setting that lets servers up to 2.12 run beside a 2.15 server. Adding or removing it needs a restart. */
     public static final String FLAG = "feature_flags { js_raft_delete_range: false }";
@@ -48,7 +48,7 @@ public record UpgradeServer(
     public Set<Trait> traits() {
         Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS_SERVER);
         if (guarded) {
-            traits.add(SPARES_OLDER_SERVERS);
+            traits.add(COMPATIBLE_WITH_OLDER_SERVERS);
         }
         return traits;
     }

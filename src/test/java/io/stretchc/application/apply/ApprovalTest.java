@@ -112,7 +112,7 @@ class ApprovalTest {
                 .filter(StartServer.class::isInstance)
                 .findFirst()
                 .orElseThrow();
-        ServerModel server = LostSite.RICH.backbone().reserves().get(0);
+        ServerModel server = LostSite.RICH.backbone().standbys().get(0);
         typeAtTerminal("empty\nno\n");
         var emptyStores = new EmptyStores(console, options(), plan, progress);
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupBeforeApplyTest {
     private static final BackupView FAILED =
-            new BackupView(List.of(new BackupView.Line("APP", "foo", new Outcome.Failed("it failed"))));
+            new BackupView(List.of(new BackupView.StreamResult("APP", "foo", new Outcome.Failed("it failed"))));
 
     private final World world = LostSite.of("2.10.27");
 
@@ -35,7 +35,7 @@ class BackupBeforeApplyTest {
     void aStreamWithALeaderThatWasNotSavedStopsApply() {
         world.stream("foo").leader = "emea_1";
 
-        assertThatThrownBy(() -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.look(), "backups"))
+        assertThatThrownBy(() -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.snapshot(), "backups"))
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("APP/foo");
     }
@@ -56,7 +56,7 @@ class BackupBeforeApplyTest {
                 new SimulatedCluster(LostSite.world("2.10.27")));
 
         new BackupBeforeApply(console, Connection.NONE, World.TOPOLOGY)
-                .takeUnlessPresent(backups.toString(), world.look());
+                .takeUnlessPresent(backups.toString(), world.snapshot());
 
         assertThat(Directories.list(backups)).containsExactly(earlier);
         assertThat(messages.toString()).contains("No new backup is taken");
@@ -66,7 +66,7 @@ class BackupBeforeApplyTest {
     void aStreamWithoutALeaderThatWasNotSavedDoesNotStopApply() {
         world.stream("foo").leader = null;
 
-        assertThatCode(() -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.look(), "backups"))
+        assertThatCode(() -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.snapshot(), "backups"))
                 .doesNotThrowAnyException();
     }
 }

@@ -13,7 +13,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.run.SimulatedCluster;
-import io.stretchc.recovery.simulate.Bare;
+import io.stretchc.recovery.simulate.BarePlans;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -121,7 +121,8 @@ class CompiledFilesTest {
     }
 
     private Optional<Path> outdated() {
-        return CompiledFiles.outdated(console(), work.toString(), topology.toString(), Set.of(new ServerName("us_1")));
+        return CompiledFiles.findOutdated(
+                console(), work.toString(), topology.toString(), Set.of(new ServerName("us_1")));
     }
 
     private Console console() {
@@ -137,7 +138,7 @@ class CompiledFilesTest {
     }
 
     private static Step manualStep(Action action, String instructions) {
-        Step step = Bare.steps(List.of(action)).get(0);
+        Step step = BarePlans.steps(List.of(action)).get(0);
         return new Step(
                 step.id(),
                 action,

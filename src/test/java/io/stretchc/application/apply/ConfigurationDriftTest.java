@@ -45,7 +45,7 @@ class ConfigurationDriftTest {
         cluster.server(SERVER.text()).digest = digest;
         var unchanged = new ServerChange(SERVER, "STRETCH", ServerChange.Effect.NONE, List.of(), false, null);
         return new ConfigurationDrift(
-                        cluster.look(), Map.of(SERVER, new LiveMatch(verdict, unchanged)), configuredEarlier)
+                        cluster.snapshot(), Map.of(SERVER, new LiveMatch(verdict, unchanged)), configuredEarlier)
                 .findChanges(List.of(new ObservedConfiguration(SERVER, "old", List.of())));
     }
 }

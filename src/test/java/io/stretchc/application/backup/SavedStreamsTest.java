@@ -35,11 +35,12 @@ final class SavedStreamsTest {
 
         writeBackup("monday", 3, MONDAY);
         writeBackup("tuesday", 4, TUESDAY);
-        assertThat(SavedStreams.below(home.toString()).upTo(world.look(), NOW))
+        assertThat(SavedStreams.below(home.toString()).savedUntil(world.snapshot(), NOW))
                 .containsExactlyInAnyOrderEntriesOf(Map.of(foo, TUESDAY, bar, Instant.EPOCH));
 
         writeBackup("tuesday", 5, TUESDAY);
-        assertThat(SavedStreams.below(home.toString()).upTo(world.look(), NOW)).containsEntry(foo, NOW);
+        assertThat(SavedStreams.below(home.toString()).savedUntil(world.snapshot(), NOW))
+                .containsEntry(foo, NOW);
     }
 
     private void writeBackup(String day, int last, Instant made) throws Exception {

@@ -7,7 +7,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
-import io.stretchc.cluster.status.Configurations;
+import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -70,7 +70,7 @@ class RunningSettingsTest {
                 LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
         var topology = new LiveTopology(TOPOLOGY, null, "", List.of(), Optional.empty());
-        Configurations known = RunningSettings.of(topology, world.look(), List.of(), console);
+        ConfigComparison known = RunningSettings.of(topology, world.snapshot(), List.of(), console);
         return known.differences().getOrDefault(new ServerName("f1"), List.of());
     }
 }

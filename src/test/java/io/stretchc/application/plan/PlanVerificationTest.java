@@ -54,7 +54,7 @@ class PlanVerificationTest {
                 .toString();
         snapshot = work.resolve("lost.json").toString();
         try (OutputStream file = Files.newOutputStream(work.resolve("lost.json"))) {
-            new SnapshotCodec().write(LostSite.of("2.10.27").look(), file);
+            new SnapshotCodec().write(LostSite.of("2.10.27").snapshot(), file);
         }
     }
 
@@ -107,9 +107,10 @@ class PlanVerificationTest {
             simulated.add(plan);
             return missEndState(start, plan);
         };
-        var change = ConfigChangePlanner.withDefaults(console());
+        var change = ConfigChangeGoal.withDefaults(console());
 
-        ExitCode code = planMaking(planted).due(change, RecommendationPresenter.Answers.NONE, null, null);
+        ExitCode code =
+                planMaking(planted).createRecommendedPlan(change, RecommendationPresenter.Answers.NONE, null, null);
 
         assertThat(code).isEqualTo(ExitCode.BUG);
         assertThat(simulated).hasSize(1);
@@ -123,13 +124,13 @@ class PlanVerificationTest {
     }
 
     private ExitCode make(PlanVerifier.Prover prover) {
-        return planMaking(prover).make(PlanMaking.of(RECOVER));
+        return planMaking(prover).createPlan(PlanCreator.scenarioGoal(RECOVER));
     }
 
-    private PlanMaking planMaking(PlanVerifier.Prover prover) {
+    private PlanCreator planMaking(PlanVerifier.Prover prover) {
         var request = new PlanRequest(
                 file, snapshot, output, /* detailedExitCode= */ false, /* isAppliedNext= */ false, Connection.NONE);
-        return new PlanMaking(console(), request, new PlanVerifier(prover));
+        return new PlanCreator(console(), request, new PlanVerifier(prover));
     }
 
     private Console console() {

@@ -16,7 +16,7 @@ class RecoveryPreviewsTest {
     void plansMadeWithoutAClusterHaveNoMessageCountsOrSequences() throws IOException {
         var pages = new StringBuilder();
         for (Path topology : examples()) {
-            for (ConfigFile file : RecoveryPreviews.files(Topologies.resolve(Files.readString(topology)))) {
+            for (ConfigFile file : RecoveryPreviews.renderFiles(Topologies.resolve(Files.readString(topology)))) {
                 pages.append(file.text());
             }
         }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.Topologies;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Credentials;
-import io.stretchc.nats.Login;
-import io.stretchc.nats.Logins;
 import io.stretchc.recovery.run.Clock;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -42,7 +42,7 @@ final class ConnectionTest {
     @TempDir
     private Path home = Path.of("");
 
-    private Login login(String... variables) throws Exception {
+    private ConnectionSettings login(String... variables) throws Exception {
         var environment = new TreeMap<String, String>(Map.of("HOME", home.toString()));
         for (int i = 0; i < variables.length; i += 2) {
             environment.put(variables[i], variables[i + 1]);
@@ -57,7 +57,7 @@ final class ConnectionTest {
                 Terminal.NONE,
                 LocalClusters.NONE,
                 NO_CLOCK);
-        return Connection.NONE.logins(console, null).system();
+        return Connection.NONE.findLogins(console, null).system();
     }
 
     /** The user has a context; only the variable with its password is not set. */
@@ -67,7 +67,8 @@ final class ConnectionTest {
                 Topologies.resolve(Topologies.STRETCH.replace("NATS_APP }", "NATS_APP }, context: { name: app }"));
         var environment = new TreeMap<>(Map.of("HOME", home.toString(), "NATS_ADMIN", "a"));
 
-        Logins logins = new LoginSearch(Connection.NONE, environment, topology).find(Optional.empty());
+        ClusterConnectionSettings logins =
+                new LoginSearch(Connection.NONE, environment, topology).find(Optional.empty());
 
         assertThatThrownBy(() -> new LiveAccounts(logins).query("APP"))
                 .hasMessage("There is no login to the account `APP`: set NATS_APP to the password of user app, or give"
@@ -75,7 +76,7 @@ final class ConnectionTest {
         environment.put("NATS_APP", "b");
         assertThat(new LoginSearch(Connection.NONE, environment, topology)
                         .find(Optional.empty())
-                        .wanting())
+                        .missingCredentialHints())
                 .isEmpty();
     }
 
@@ -91,7 +92,7 @@ final class ConnectionTest {
                   - { user: app, password: { env: APP }, permissions: { publish: { deny: ["secret.>"] } } }
             """;
 
-    private Logins loginsWithoutContexts(Map<String, String> variables) throws Exception {
+    private ClusterConnectionSettings loginsWithoutContexts(Map<String, String> variables) throws Exception {
         var environment = new TreeMap<>(variables);
         environment.put("HOME", home.toString());
         return new LoginSearch(Connection.NONE, environment, Topologies.resolve(WITHOUT_CONTEXTS))
@@ -100,17 +101,17 @@ final class ConnectionTest {
 
     @Test
     void usersWithoutAContextAreUsedIfTheirPermissionsAllowApiRequests() throws Exception {
-        Logins logins = loginsWithoutContexts(Map.of("ADMIN", "a", "READER", "r", "APP", "p"));
+        ClusterConnectionSettings logins = loginsWithoutContexts(Map.of("ADMIN", "a", "READER", "r", "APP", "p"));
 
         assertThat(logins.system().credentials()).isEqualTo(new Credentials.UserPassword("admin", "a"));
         assertThat(logins.accounts().values())
-                .extracting(Login::credentials)
+                .extracting(ConnectionSettings::credentials)
                 .containsExactly(new Credentials.UserPassword("app", "p"));
     }
 
     @Test
     void accountsUseTheAddressAndAuthorityOfASystemUserFromTheEnvironment() throws Exception {
-        Logins logins = loginsWithoutContexts(Map.of(
+        ClusterConnectionSettings logins = loginsWithoutContexts(Map.of(
                 "NATS_URL",
                 "tls://lb.example",
                 "NATS_USER",
@@ -168,7 +169,7 @@ final class ConnectionTest {
         options.put(ConnectionOption.SERVER, "admin:hunter2@h1,nats://admin:hunter2@h2");
         options.put(ConnectionOption.TLS_NAME, "n1");
 
-        assertThat(new Connection(options, /* tlsFirst= */ false, Map.of()).typed())
+        assertThat(new Connection(options, /* tlsFirst= */ false, Map.of()).toArguments())
                 .isEqualTo(" --server h1,nats://h2 --tls-name n1");
     }
 

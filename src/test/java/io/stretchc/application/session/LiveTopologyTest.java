@@ -27,6 +27,6 @@ class LiveTopologyTest {
     private static Optional<String> advice(String declared, World world) {
         return new LiveTopology(
                         World.TOPOLOGY, ServerVersion.parse(declared).orElseThrow(), "", List.of(), Optional.empty())
-                .release(world.look(), "t.yaml");
+                .findVersionAdvice(world.snapshot(), "t.yaml");
     }
 }

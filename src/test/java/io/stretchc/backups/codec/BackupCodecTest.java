@@ -24,8 +24,8 @@ final class BackupCodecTest {
             new BackupManifest.State(3, 400, 1, 4),
             "sha256:" + HASH,
             List.of(
-                    new BackupManifest.FileSum("stream.tar.s2", 1000, HASH),
-                    new BackupManifest.FileSum("backup.json", 20, HASH)),
+                    new BackupManifest.FileChecksum("stream.tar.s2", 1000, HASH),
+                    new BackupManifest.FileChecksum("backup.json", 20, HASH)),
             "{\"name\":\"foo\",\"max_age\":18446744073709551615}",
             List.of(new BackupManifest.Consumer(
                     "dur", new BackupManifest.Position(7, 8), new BackupManifest.Position(5, 6), "{\"a\":[]}")),
@@ -84,7 +84,7 @@ final class BackupCodecTest {
                     "last_seq": 5
                   }
                 }""");
-        assertThat(file.request(List.of("dc:2"), 3))
+        assertThat(file.restoreRequest(List.of("dc:2"), 3))
                 .contains("\"placement\":{\"tags\":[\"dc:2\"]},\"num_replicas\":3")
                 .contains("\"state\":{\"messages\":2,\"last_seq\":5}");
     }

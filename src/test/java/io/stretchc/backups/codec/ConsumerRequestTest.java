@@ -30,8 +30,8 @@ class ConsumerRequestTest {
                 new Position(acks, ackFloor),
                 "{\"durable_name\":\"c\",\"max_deliver\":7,\"deliver_policy\":\"" + policy + "\"}");
 
-        JsonNode config =
-                JsonText.tree(ConsumerRequest.create(consumer, STREAM, 3)).path("config");
+        JsonNode config = JsonText.parseOrMissing(ConsumerRequest.create(consumer, STREAM, 3))
+                .path("config");
 
         assertThat(config.path("deliver_policy").asText()).isEqualTo(newPolicy);
         assertThat(config.path("opt_start_seq").asInt()).isEqualTo(start);
@@ -44,7 +44,7 @@ class ConsumerRequestTest {
         var start = new Position(0, 0);
         var consumer = new Consumer("c", start, start, "{\"num_replicas\":" + saved + "}");
 
-        JsonNode request = JsonText.tree(ConsumerRequest.create(consumer, STREAM, streamReplicas));
+        JsonNode request = JsonText.parseOrMissing(ConsumerRequest.create(consumer, STREAM, streamReplicas));
 
         assertThat(request.at("/config/num_replicas").asInt()).isEqualTo(requested);
     }

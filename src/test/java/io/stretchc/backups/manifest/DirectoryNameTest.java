@@ -8,7 +8,7 @@ final class DirectoryNameTest {
     @Test
     void plainNamesAreNotEncoded() {
         for (String name : new String[] {"acc1", "KV_bucket", "$G", "a-b.c"}) {
-            assertThat(DirectoryName.of(name)).isEqualTo(name);
+            assertThat(DirectoryName.encode(name)).isEqualTo(name);
         }
     }
 
@@ -32,7 +32,7 @@ final class DirectoryNameTest {
             "a:b",
             "$(id)"
         }) {
-            String directory = DirectoryName.of(name);
+            String directory = DirectoryName.encode(name);
 
             assertThat(directory)
                     .doesNotContain("/", "\\", "\0", " ", ":")

@@ -28,12 +28,12 @@ class BackupSearchTest {
     void backupWithManifestIsIdentifiedByIt() throws Exception {
         writeBackup("monday", "a b", "foo");
 
-        assertThat(BackupSearch.below(home.toString())).singleElement().satisfies(found -> {
+        assertThat(BackupSearch.findBelow(home.toString())).singleElement().satisfies(found -> {
             assertThat(found.backup().directory()).isEqualTo(home.resolve("monday/a%20b/foo"));
             assertThat(found.account()).isEqualTo("a b");
             assertThat(found.stream()).isEqualTo("foo");
-            assertThat(found.made()).isEqualTo(TAKEN);
-            assertThat(found.fault()).isEmpty();
+            assertThat(found.createdAt()).isEqualTo(TAKEN);
+            assertThat(found.problem()).isEmpty();
         });
     }
 
@@ -43,21 +43,21 @@ class BackupSearchTest {
         Path file = writeCliBackup("APP/foo");
         Files.setLastModifiedTime(file, FileTime.from(TAKEN));
 
-        BackupSearch.Found found = BackupSearch.below(home.toString()).get(0);
+        BackupSearch.Candidate found = BackupSearch.findBelow(home.toString()).get(0);
 
         assertThat(found.account()).isEqualTo("APP");
         assertThat(found.stream()).isEqualTo("foo");
-        assertThat(found.made()).isEqualTo(TAKEN);
-        assertThat(found.fault()).isEmpty();
+        assertThat(found.createdAt()).isEqualTo(TAKEN);
+        assertThat(found.problem()).isEmpty();
     }
 
     @Test
     void backupAtTheSearchRootHasNoAccount() throws Exception {
         writeCliBackup("APP/foo");
 
-        assertThat(BackupSearch.below(home.resolve("APP/foo").toString()))
+        assertThat(BackupSearch.findBelow(home.resolve("APP/foo").toString()))
                 .singleElement()
-                .extracting(BackupSearch.Found::account)
+                .extracting(BackupSearch.Candidate::account)
                 .isEqualTo("");
     }
 
@@ -67,7 +67,7 @@ class BackupSearchTest {
         writeCliBackup("a/APP/foo");
         writeBackup("c", "APP", "bar");
 
-        assertThat(BackupSearch.below(home.toString()))
+        assertThat(BackupSearch.findBelow(home.toString()))
                 .extracting(f -> home.relativize(f.backup().directory()).toString())
                 .containsExactly("a/APP/foo", "b/APP/foo", "c/APP/bar");
     }
@@ -76,7 +76,7 @@ class BackupSearchTest {
     void unfinishedBackupIsNotFound() throws Exception {
         writeCliBackup(".partial/APP/foo/fresh");
 
-        assertThat(BackupSearch.below(home.toString())).isEmpty();
+        assertThat(BackupSearch.findBelow(home.toString())).isEmpty();
     }
 
     @Test
@@ -84,9 +84,9 @@ class BackupSearchTest {
         writeCliBackup("APP/foo");
         Files.writeString(home.resolve("APP/foo/stretchc.json"), "{}");
 
-        assertThat(BackupSearch.below(home.toString()))
+        assertThat(BackupSearch.findBelow(home.toString()))
                 .singleElement()
-                .satisfies(f -> assertThat(f.fault()).contains("stretchc.json"));
+                .satisfies(f -> assertThat(f.problem()).contains("stretchc.json"));
     }
 
     /** A link could form a cycle, or lead to another user's files. */
@@ -95,13 +95,13 @@ class BackupSearchTest {
         writeCliBackup("a/APP/foo");
         Files.createSymbolicLink(home.resolve("a/circle"), home.resolve("a"));
 
-        assertThat(BackupSearch.below(home.toString())).hasSize(1);
+        assertThat(BackupSearch.findBelow(home.toString())).hasSize(1);
     }
 
     @Test
     void searchOfAMissingOrInvalidDirectoryFails() {
         for (String name : new String[] {home.resolve("missing").toString(), "\u0000"}) {
-            assertThatThrownBy(() -> BackupSearch.below(name)).isInstanceOf(BackupException.class);
+            assertThatThrownBy(() -> BackupSearch.findBelow(name)).isInstanceOf(BackupException.class);
         }
     }
 
@@ -119,7 +119,7 @@ class BackupSearchTest {
                     new FakeAccounts(),
                     InstantSource.fixed(TAKEN),
                     new StreamBackups.Settings(100, 1000, Duration.ofSeconds(1)));
-            backups.take(
+            backups.backUp(
                     new StreamBackups.Target(account, stream, "STRETCH", new ServerVersion(2, 15, 1), List.of()),
                     more -> {});
         }

@@ -74,7 +74,7 @@ public final class FakeAccounts implements Accounts {
                     throws TransferException, IOException {
                 snapshots++;
                 for (int at = 0; at < archive.length; at += chunkBytes) {
-                    sink.more(Arrays.copyOfRange(archive, at, Math.min(archive.length, at + chunkBytes)));
+                    sink.accept(Arrays.copyOfRange(archive, at, Math.min(archive.length, at + chunkBytes)));
                     failOnce();
                 }
                 return SNAPSHOT;
@@ -85,7 +85,7 @@ public final class FakeAccounts implements Accounts {
                     throws TransferException, IOException {
                 failOnce();
                 requests.add(stream + " " + request);
-                for (byte[] bytes = source.more(100); bytes.length > 0; bytes = source.more(100)) {
+                for (byte[] bytes = source.nextChunk(100); bytes.length > 0; bytes = source.nextChunk(100)) {
                     restored.writeBytes(bytes);
                 }
                 return restoreAnswer;

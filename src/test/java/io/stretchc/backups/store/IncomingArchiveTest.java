@@ -77,7 +77,7 @@ final class IncomingArchiveTest {
 
     private static void feed(IncomingArchive incoming, byte[] archive, int chunkBytes) throws IOException {
         for (int at = 0; at < archive.length; at += chunkBytes) {
-            incoming.more(Arrays.copyOfRange(archive, at, Math.min(archive.length, at + chunkBytes)));
+            incoming.accept(Arrays.copyOfRange(archive, at, Math.min(archive.length, at + chunkBytes)));
         }
     }
 

@@ -39,17 +39,17 @@ class StoredBackupTest {
                             new FakeAccounts(),
                             InstantSource.fixed(Instant.parse("2026-01-02T03:04:05Z")),
                             settings)
-                    .take(target, more -> {});
+                    .backUp(target, more -> {});
         }
         createBackup = new StoredBackup(home.resolve("APP/foo"));
-        file = createBackup.directory().resolve(StoredBackup.FILE);
+        file = createBackup.directory().resolve(StoredBackup.BACKUP_JSON);
         archive = createBackup.directory().resolve("stream.arc.s2");
         manifest = createBackup.directory().resolve(StoredBackup.MANIFEST);
     }
 
     @Test
     void intactBackupIsVerified() throws Exception {
-        StoredBackup.Whole verified = createBackup.check();
+        StoredBackup.Verified verified = createBackup.verify();
 
         assertThat(createBackup.exists()).isTrue();
         assertThat(verified.contents().messages()).isEqualTo(40);
@@ -62,7 +62,7 @@ class StoredBackupTest {
     void backupWithoutManifestIsVerified() throws Exception {
         Files.delete(manifest);
 
-        assertThat(createBackup.check().manifest()).isEmpty();
+        assertThat(createBackup.verify().manifest()).isEmpty();
     }
 
     @Test
@@ -152,7 +152,7 @@ class StoredBackupTest {
     }
 
     private void assertRejected(String... fragments) {
-        assertThatThrownBy(createBackup::check)
+        assertThatThrownBy(createBackup::verify)
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining(createBackup.directory().toString())
                 .message()

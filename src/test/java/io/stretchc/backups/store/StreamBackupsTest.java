@@ -40,12 +40,12 @@ class StreamBackupsTest {
     void backupConsistsOfTheNatsCliFilesAndAManifest() throws Exception {
         Outcome outcome = backUp();
 
-        assertThat(outcome).isInstanceOf(Outcome.Made.class);
-        StoredBackup.Whole verified = stored().check();
+        assertThat(outcome).isInstanceOf(Outcome.Created.class);
+        StoredBackup.Verified verified = stored().verify();
         assertThat(verified.archive()).hasBinaryContent(FakeAccounts.ARCHIVE).hasFileName("stream.arc.s2");
         assertThat(verified.file().counts().messages()).isEqualTo(40);
-        assertThat(verified.manifest()).contains(((Outcome.Made) outcome).manifest());
-        assertThat(verified.manifest().orElseThrow().taken()).isEqualTo("2026-01-02T03:04:05Z");
+        assertThat(verified.manifest()).contains(((Outcome.Created) outcome).manifest());
+        assertThat(verified.manifest().orElseThrow().createdAt()).isEqualTo("2026-01-02T03:04:05Z");
         assertThat(home.resolve(".partial")).doesNotExist();
         assertThat(files(stored().directory())).containsExactly("backup.json", "stream.arc.s2", "stretchc.json");
     }
@@ -63,19 +63,19 @@ class StreamBackupsTest {
         backUp();
         accounts.info = FakeAccounts.info(41);
 
-        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Created.class);
         assertThat(accounts.snapshots).isEqualTo(2);
     }
 
     @Test
     void damagedBackupIsReplaced() throws Exception {
         backUp();
-        Path archive = stored().check().archive();
+        Path archive = stored().verify().archive();
         byte[] changed = FakeAccounts.ARCHIVE.clone();
         changed[changed.length / 2] ^= 1;
         Files.write(archive, changed);
 
-        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Created.class);
         assertThat(archive).hasBinaryContent(FakeAccounts.ARCHIVE);
     }
 
@@ -84,15 +84,15 @@ class StreamBackupsTest {
     void streamWithoutInfoIsBackedUpEveryTime() throws Exception {
         accounts.info = "";
 
-        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
-        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
-        assertThat(stored().check().manifest().orElseThrow().live()).isEmpty();
+        assertThat(backUp()).isInstanceOf(Outcome.Created.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Created.class);
+        assertThat(stored().verify().manifest().orElseThrow().fingerprint()).isEmpty();
     }
 
     @Test
     void backupSucceedsAfterTwoRetryableFailures() throws Exception {
         accounts.failures.addAll(Collections.nCopies(2, TransferException.retryable("it stopped")));
-        assertThat(backUp()).isInstanceOf(Outcome.Made.class);
+        assertThat(backUp()).isInstanceOf(Outcome.Created.class);
         assertThat(accounts.snapshots).isEqualTo(3);
     }
 
@@ -115,12 +115,12 @@ class StreamBackupsTest {
     @Test
     void failedBackupKeepsThePreviousOne() throws Exception {
         backUp();
-        StoredBackup.Whole previous = stored().check();
+        StoredBackup.Verified previous = stored().verify();
         accounts.info = FakeAccounts.info(41);
         accounts.archive = Arrays.copyOf(FakeAccounts.ARCHIVE, 200);
 
         assertThat(backUp()).isInstanceOf(Outcome.Failed.class);
-        assertThat(stored().check()).isEqualTo(previous);
+        assertThat(stored().verify()).isEqualTo(previous);
     }
 
     @Test
@@ -135,7 +135,7 @@ class StreamBackupsTest {
         backUp();
         var progress = new AtomicLong();
 
-        stored().check().restore(accounts.transfer("APP"), List.of("dc:2"), 1, progress::addAndGet);
+        stored().verify().restore(accounts.transfer("APP"), List.of("dc:2"), 1, progress::addAndGet);
 
         assertThat(accounts.restored.toByteArray()).isEqualTo(FakeAccounts.ARCHIVE);
         assertThat(progress).hasValue(FakeAccounts.ARCHIVE.length);
@@ -151,7 +151,7 @@ class StreamBackupsTest {
         accounts.restoreAnswer =
                 "{\"error\":{\"code\":500,\"err_code\":10062,\"description\":\"could not be restored\"}}";
 
-        assertThatThrownBy(() -> stored().check().restore(accounts.transfer("APP"), List.of(), 0, n -> {}))
+        assertThatThrownBy(() -> stored().verify().restore(accounts.transfer("APP"), List.of(), 0, n -> {}))
                 .isInstanceOfSatisfying(
                         TransferException.class,
                         failure -> assertThat(failure.error())
@@ -161,7 +161,8 @@ class StreamBackupsTest {
 
     private Outcome backUp() throws Exception {
         try (var directory = BackupDirectory.open(home.toString())) {
-            return new StreamBackups(directory, accounts, InstantSource.fixed(NOW), SETTINGS).take(TARGET, more -> {});
+            return new StreamBackups(directory, accounts, InstantSource.fixed(NOW), SETTINGS)
+                    .backUp(TARGET, more -> {});
         }
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Comparisons of topologies for tests. */
 public final class Diffs {
     /** The packaged table. */
-    static final ReloadTable RELOADS = ReloadTable.read(Topologies.resource("release/reload.txt"));
+    static final ReloadTable RELOADS = ReloadTable.parse(Topologies.resource("release/reload.txt"));
 
     private Diffs() {}
 

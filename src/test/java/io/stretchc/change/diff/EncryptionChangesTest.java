@@ -55,7 +55,7 @@ class EncryptionChangesTest {
                 Diffs.comparison().survival(),
                 name -> "b");
 
-        assertThat(TopologyComparison.findRolloutObstacles(comparison.servers(world.look(), topology)))
+        assertThat(TopologyComparison.findRolloutObstacles(comparison.servers(world.snapshot(), topology)))
                 .singleElement()
                 .asString()
                 .contains("`a1` may be unable to read its store", "--from");

@@ -3,7 +3,7 @@ package io.stretchc.change.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
-import io.stretchc.change.survival.AfterLoss;
+import io.stretchc.change.survival.SimulatedLoss;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -88,7 +88,7 @@ final class StreamsAtRiskTest {
     @Test
     void aNewStoreDirectoryIsARiskOnlyForObservedStreamsWithFewerThanThreeReplicas() {
         ResolvedTopology topology = Topologies.resolve(TOPOLOGY);
-        ClusterSnapshot snapshot = AfterLoss.declared(topology, new ServerVersion(2, 12, 15), Set.of());
+        ClusterSnapshot snapshot = SimulatedLoss.ofDeclaredCluster(topology, new ServerVersion(2, 12, 15), Set.of());
         ResolvedTopology moved = Topologies.resolve(TOPOLOGY.replace("store_dir: /data", "store_dir: /disk"));
         List<ServerChange> changes = Diffs.comparison().servers(topology, moved);
         ClusterSnapshot onlyReplicated = new ClusterSnapshot(
@@ -114,11 +114,11 @@ final class StreamsAtRiskTest {
                 Topologies.resolve(before.replace("10GB", "9GB").replace("2GB", "1MB"));
         List<ServerChange> changes = Diffs.comparison().servers(topology, lower);
         World world = World.of(topology).with("THREE", new World.Stream("n1", "n2", "n3"));
-        assertThat(StreamsAtRisk.of(world.look(), lower, changes)).isEmpty();
+        assertThat(StreamsAtRisk.of(world.snapshot(), lower, changes)).isEmpty();
 
         world.server("n2").memory = 2_000_000;
 
-        assertThat(StreamsAtRisk.of(world.look(), lower, changes))
+        assertThat(StreamsAtRisk.of(world.snapshot(), lower, changes))
                 .singleElement()
                 .satisfies(r -> assertThat(r.sentence()).startsWith("`n2` store more"));
     }
@@ -130,7 +130,8 @@ final class StreamsAtRiskTest {
         World world = World.of(topology).with("THREE", new World.Stream("n1", "n2", "n3"));
         world.server("n2").memory = 2_000_000;
 
-        assertThat(StreamsAtRisk.of(world.look(), limited, Diffs.comparison().servers(topology, limited)))
+        assertThat(StreamsAtRisk.of(
+                        world.snapshot(), limited, Diffs.comparison().servers(topology, limited)))
                 .hasSize(1);
     }
 }

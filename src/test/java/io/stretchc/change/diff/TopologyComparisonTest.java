@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.Topologies;
-import io.stretchc.change.survival.AfterLoss;
+import io.stretchc.change.survival.SimulatedLoss;
 import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
@@ -115,10 +115,13 @@ class TopologyComparisonTest {
         for (String before : List.of(included, included.replace(", include: a.conf", ""))) {
             TopologyDiff diff = Diffs.of(before, before.replace("us_3", "us_9").replace("4242", "4292"), null);
 
-            assertThat(diff.servers().get(0).deciding())
+            assertThat(diff.servers().get(0).decidingSettings())
                     .extracting(j -> j.change().name() + " " + j.change().after())
                     .isEqualTo(before.equals(included) ? List.of("cluster.routes nats://127.0.0.1:4292") : List.of());
-            assertThat(diff.faults()).singleElement().asString().contains("`P_ROUTES`", "first give it the new list");
+            assertThat(diff.configurationProblems())
+                    .singleElement()
+                    .asString()
+                    .contains("`P_ROUTES`", "first give it the new list");
         }
     }
 
@@ -129,12 +132,12 @@ class TopologyComparisonTest {
                 "file: secrets/a.conf } }",
                 "file: secrets/a.conf } }\n      - { user: b, password: { file: secrets/b.conf } }");
 
-        assertThat(Diffs.of(before, after, null).faults())
+        assertThat(Diffs.of(before, after, null).configurationProblems())
                 .singleElement()
                 .asString()
                 .contains("`secrets/b.conf`")
                 .doesNotContain("a.conf");
-        assertThat(Diffs.of(after, before, null).faults()).isEmpty();
+        assertThat(Diffs.of(after, before, null).configurationProblems()).isEmpty();
     }
 
     private static List<String> membershipWarnings(String after) {
@@ -237,7 +240,7 @@ class TopologyComparisonTest {
                 diff("  host: 127.0.0.1", "  host: 127.0.0.1\n  extra: { max_payload: { env: MOST } }", null);
 
         assertThat(diff.servers())
-                .allSatisfy(s -> assertThat(s.deciding())
+                .allSatisfy(s -> assertThat(s.decidingSettings())
                         .singleElement()
                         .satisfies(j -> assertThat(j.change().after()).isEqualTo("MOST")));
     }
@@ -248,7 +251,7 @@ class TopologyComparisonTest {
         ClusterSnapshot snapshot = World.healthy()
                 .with("a", new World.Stream("emea_1", "us_1", "us_3"))
                 .with("b", new World.Stream("emea_1", "us_1", "us_2"))
-                .look();
+                .snapshot();
 
         assertThat(diff("name: us_3,", "name: us_9,", snapshot).streams())
                 .singleElement()
@@ -262,8 +265,8 @@ class TopologyComparisonTest {
     @Test
     void aSnapshotIsComparedByItsServersTagsAndReplicas() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH);
-        ClusterSnapshot snapshot =
-                AfterLoss.declared(topology, ServerVersion.parse("2.10.27").orElseThrow(), Set.of());
+        ClusterSnapshot snapshot = SimulatedLoss.ofDeclaredCluster(
+                topology, ServerVersion.parse("2.10.27").orElseThrow(), Set.of());
 
         TopologyDiff same = Diffs.of(snapshot, Topologies.STRETCH);
         TopologyDiff other = Diffs.of(
@@ -292,8 +295,8 @@ class TopologyComparisonTest {
                 Diffs.RELOADS,
                 SiteLossTables::ofDeclared,
                 variable -> "[hunter2");
-        ClusterSnapshot snapshot = World.healthy().look();
-        ServerConf running = ServerConf.of("us_1.conf", ConfReader.plain().read("us_1.conf", "server_name: us_1"));
+        ClusterSnapshot snapshot = World.healthy().snapshot();
+        ServerConf running = ServerConf.of("us_1.conf", ConfReader.standalone().read("us_1.conf", "server_name: us_1"));
 
         TopologyDiff ofFile = comparison.of(List.of(running), World.TOPOLOGY);
         TopologyDiff ofSnapshot = comparison.of(
@@ -344,7 +347,7 @@ class TopologyComparisonTest {
     private static ClusterSnapshot reporting(String topology) {
         Map<String, String> files = Topologies.compile(topology);
         String accounts = Objects.requireNonNull(files.get("STRETCH/accounts.conf"));
-        ClusterSnapshot snapshot = World.healthy().look();
+        ClusterSnapshot snapshot = World.healthy().snapshot();
         List<ServerState> servers = snapshot.servers().stream()
                 .map(s -> {
                     String text = Objects.requireNonNull(files.get("STRETCH/servers/" + s.name() + ".conf"));
@@ -388,7 +391,7 @@ class TopologyComparisonTest {
         World world = World.healthy().joined("emea_4");
         world.server("us_1").tags = Stream.concat(world.server("us_1").tags.stream(), Stream.of("!jetstream"))
                 .toList();
-        ClusterSnapshot snapshot = world.look();
+        ClusterSnapshot snapshot = world.snapshot();
 
         TopologyDiff diff = Diffs.comparison()
                 .of(
@@ -411,7 +414,7 @@ class TopologyComparisonTest {
         ServerVersion declared =
                 Objects.requireNonNull(World.TOPOLOGY.backbone().version());
         world.server("us_1").version = "2.15.3";
-        ClusterSnapshot snapshot = world.look();
+        ClusterSnapshot snapshot = world.snapshot();
 
         TopologyDiff diff = Diffs.comparison()
                 .of(
@@ -489,7 +492,7 @@ class TopologyComparisonTest {
                 new StreamState.Now(
                         names.get(0),
                         names.stream()
-                                .map(n -> new StreamState.Copy(n, 10, 5000, 1, 10))
+                                .map(n -> new StreamState.Replica(n, 10, 5000, 1, 10))
                                 .toList()));
         return new ClusterSnapshot(
                 "STRETCH",

@@ -63,8 +63,8 @@ class StopCheckTest {
         world.stream("foo").following.addAll(List.of("us_1", "us_2"));
 
         assertThat(obstacleKinds(world, "us_2")).isEmpty();
-        assertThat(CatchUp.of(World.TOPOLOGY, world.look(), List.of(new ServerName("us_1")))
-                        .complete())
+        assertThat(CatchUp.of(World.TOPOLOGY, world.snapshot(), List.of(new ServerName("us_1")))
+                        .isComplete())
                 .isTrue();
     }
 
@@ -81,7 +81,7 @@ class StopCheckTest {
                 .contains(tuple(Kind.SINGLE_REPLICA, "stream APP/single"));
         assertThat(StopCheck.findObstacles(
                         World.TOPOLOGY,
-                        world.look(),
+                        world.snapshot(),
                         List.of(new ServerName("us_3")),
                         Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .isEmpty();
@@ -98,7 +98,7 @@ class StopCheckTest {
 
         assertThat(StopCheck.findObstacles(
                         World.TOPOLOGY,
-                        world.look(),
+                        world.snapshot(),
                         List.of(new ServerName("us_3")),
                         Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .extracting(Obstacle::kind)
@@ -135,31 +135,32 @@ class StopCheckTest {
         World world = World.healthy();
         List<ServerName> site =
                 Stream.of("us_1", "us_2", "us_3").map(ServerName::new).toList();
-        var question = new StopQuestion(World.TOPOLOGY, List.of(world.look()), Set.of());
+        var question = new StopQuestion(World.TOPOLOGY, List.of(world.snapshot()), Set.of());
 
-        assertThat(question.answer(site, 3).yes()).isFalse();
+        assertThat(question.answer(site, 3).isSafe()).isFalse();
         assertThat(question.answer(site, 3).servers()).isEqualTo(site);
-        assertThat(question.answer(site, 1).yes()).isTrue();
+        assertThat(question.answer(site, 1).isSafe()).isTrue();
         assertThat(question.answer(site, 1).servers()).containsExactly(site.get(0));
     }
 
     @Test
     void aServerHasCaughtUpWhenAllItsReplicasAreCurrent() {
         World world = World.healthy();
-        assertThat(catchUpOf(world, "us_1").complete()).isTrue();
+        assertThat(catchUpOf(world, "us_1").isComplete()).isTrue();
 
         world.stream("foo").behind.add("us_1");
-        assertThat(catchUpOf(world, "us_1").complete()).isFalse();
-        assertThat(catchUpOf(world, "us_3").complete()).as("it has no copy").isTrue();
+        assertThat(catchUpOf(world, "us_1").isComplete()).isFalse();
+        assertThat(catchUpOf(world, "us_3").isComplete()).as("it has no copy").isTrue();
 
         World down = World.healthy().killed("us_1");
-        assertThat(catchUpOf(down, "us_1").silent()).containsExactly(new ServerName("us_1"));
-        assertThat(catchUpOf(World.healthy().leaderless().counting(6), "us_1").outside())
+        assertThat(catchUpOf(down, "us_1").unreachable()).containsExactly(new ServerName("us_1"));
+        assertThat(catchUpOf(World.healthy().leaderless().withMetaMembers(6), "us_1")
+                        .notCurrentInMetaGroup())
                 .containsExactly(new ServerName("us_1"));
     }
 
     private static CatchUp catchUpOf(World world, String server) {
-        return CatchUp.of(World.TOPOLOGY, world.look(), List.of(new ServerName(server)));
+        return CatchUp.of(World.TOPOLOGY, world.snapshot(), List.of(new ServerName(server)));
     }
 
     private static List<Kind> obstacleKinds(World world, String... servers) {
@@ -169,7 +170,7 @@ class StopCheckTest {
     private static List<Obstacle> obstacles(World world, String... servers) {
         return StopCheck.findObstacles(
                 World.TOPOLOGY,
-                world.look(),
+                world.snapshot(),
                 Stream.of(servers).map(ServerName::new).toList(),
                 Set.of());
     }

@@ -35,28 +35,33 @@ class SurvivalTest {
         "5, 3, false, SURVIVES",
         "5, 2, false, NO_QUORUM"
     })
-    void theOutcomeOfAGroupDependsOnItsQuorum(int size, int left, boolean direct, GroupFate outcome) {
-        assertThat(GroupFate.of(size, left, direct)).isEqualTo(outcome);
+    void theOutcomeOfAGroupDependsOnItsQuorum(int size, int left, boolean direct, GroupOutcome outcome) {
+        assertThat(GroupOutcome.of(size, left, direct)).isEqualTo(outcome);
     }
 
     @Test
     void aDeclaredStreamIsJudgedByItsWorstPossiblePlacement() {
-        Group stream = new Group(
-                Group.Kind.STREAM, "APP", "s", 3, List.of(names("a1"), names("a2"), names("b1"), names("b2")), false);
+        RaftGroup stream = new RaftGroup(
+                RaftGroup.Kind.STREAM,
+                "APP",
+                "s",
+                3,
+                List.of(names("a1"), names("a2"), names("b1"), names("b2")),
+                false);
 
-        assertThat(stream.left(names("a1", "a2"))).isEqualTo(1);
-        assertThat(stream.leftAtBest(names("a1", "a2"))).isEqualTo(2);
-        assertThat(stream.placed()).isFalse();
+        assertThat(stream.survivorsAtWorst(names("a1", "a2"))).isEqualTo(1);
+        assertThat(stream.survivorsAtBest(names("a1", "a2"))).isEqualTo(2);
+        assertThat(stream.isPlacementKnown()).isFalse();
     }
 
     @Test
     void serversThatShareAUniqueTagTakeOneReplica() {
-        Group stream =
-                new Group(Group.Kind.STREAM, "APP", "s", 2, List.of(names("a1", "a2"), names("b1", "b2")), false);
+        RaftGroup stream = new RaftGroup(
+                RaftGroup.Kind.STREAM, "APP", "s", 2, List.of(names("a1", "a2"), names("b1", "b2")), false);
 
-        assertThat(stream.left(names("a1", "a2"))).isEqualTo(1);
-        assertThat(stream.left(names("a1"))).isEqualTo(1);
-        assertThat(stream.leftAtBest(names("a1"))).isEqualTo(2);
+        assertThat(stream.survivorsAtWorst(names("a1", "a2"))).isEqualTo(1);
+        assertThat(stream.survivorsAtWorst(names("a1"))).isEqualTo(1);
+        assertThat(stream.survivorsAtBest(names("a1"))).isEqualTo(2);
     }
 
     @Test
@@ -74,11 +79,12 @@ class SurvivalTest {
     @Test
     void theBreakingPointOfAGroupIsTheSmallestSetOfSitesThatStopsIt() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH);
-        List<Group> groups = Groups.declared(topology);
+        List<RaftGroup> groups = RaftGroups.declared(topology);
 
-        List<Survival.Breaking> breaking = new Survival(groups).breakingPoints(LossCase.ofSites(topology));
-        Survival.Breaking meta = breaking.get(0);
-        Survival.Breaking foo = breaking.get(1);
+        List<SurvivalAnalysis.BreakingPoint> breaking =
+                new SurvivalAnalysis(groups).breakingPoints(LossCase.ofSites(topology));
+        SurvivalAnalysis.BreakingPoint meta = breaking.get(0);
+        SurvivalAnalysis.BreakingPoint foo = breaking.get(1);
 
         assertThat(meta.servers()).isEqualTo(3);
         assertThat(meta.losses()).extracting(LossCase::sites).containsExactly(site("us"), site("emea"));
@@ -88,12 +94,15 @@ class SurvivalTest {
 
     @Test
     void sitesThatAreHarmlessAloneAreTriedTogether() {
-        var group = Group.onServers(Group.Kind.STREAM, "APP", "s", names("a", "b", "c"), false);
+        var group = RaftGroup.onServers(RaftGroup.Kind.STREAM, "APP", "s", names("a", "b", "c"), false);
         List<LossCase> sites = Stream.of("a", "b", "c")
                 .map(n -> new LossCase(site(n), Set.of(), names(n)))
                 .toList();
 
-        assertThat(new Survival(List.of(group)).breakingPoints(sites).get(0).losses())
+        assertThat(new SurvivalAnalysis(List.of(group))
+                        .breakingPoints(sites)
+                        .get(0)
+                        .losses())
                 .extracting(l -> l.servers().toString())
                 .containsExactly("[a, b]", "[a, c]", "[b, c]");
     }
@@ -106,20 +115,21 @@ class SurvivalTest {
         List<ServerName> servers = IntStream.range(0, 4 + random.nextInt(5))
                 .mapToObj(i -> new ServerName("s" + i))
                 .toList();
-        List<Group> groups = groups(random, servers);
-        var survival = new Survival(groups);
+        List<RaftGroup> groups = groups(random, servers);
+        var survival = new SurvivalAnalysis(groups);
         for (int count = 0; count <= servers.size(); count++) {
-            List<Survival.Effect> each = Combinations.of(servers.size(), count)
+            List<SurvivalAnalysis.Effect> each = Combinations.of(servers.size(), count)
                     .map(set -> survival.effectOf(
                             LossCase.of(IntStream.of(set).mapToObj(servers::get).toList())))
                     .toList();
-            Failures all = survival.failures(servers, count);
+            ServerFailures all = survival.failures(servers, count);
 
             assertThat(all.sets()).isEqualTo(each.size()).isEqualTo(Combinations.count(servers.size(), count));
-            assertThat(all.metaStops()).isEqualTo(count(each, e -> e.meta() != GroupFate.SURVIVES));
+            assertThat(all.metaStops()).isEqualTo(count(each, e -> e.meta() != GroupOutcome.SURVIVES));
             assertThat(all.streamsStop())
-                    .isEqualTo(count(each, e -> e.harmed().stream().anyMatch(g -> g.kind() == Group.Kind.STREAM)));
-            assertThat(all.streamsLost()).isEqualTo(count(each, e -> e.count(Group.Kind.STREAM, GroupFate.LOST) > 0));
+                    .isEqualTo(count(each, e -> e.harmed().stream().anyMatch(g -> g.kind() == RaftGroup.Kind.STREAM)));
+            assertThat(all.streamsLost())
+                    .isEqualTo(count(each, e -> e.count(RaftGroup.Kind.STREAM, GroupOutcome.LOST) > 0));
             LossSeverity most = each.stream()
                     .map(SurvivalTest::severityOf)
                     .max(LossSeverity::compareTo)
@@ -130,14 +140,14 @@ class SurvivalTest {
         }
     }
 
-    private static LossSeverity severityOf(Survival.Effect effect) {
+    private static LossSeverity severityOf(SurvivalAnalysis.Effect effect) {
         return new LossSeverity(
-                effect.count(Group.Kind.STREAM, GroupFate.LOST),
+                effect.count(RaftGroup.Kind.STREAM, GroupOutcome.LOST),
                 effect.meta(),
-                effect.count(Group.Kind.STREAM, GroupFate.NO_QUORUM)
-                        + effect.count(Group.Kind.STREAM, GroupFate.READ_ONLY),
-                effect.count(Group.Kind.CONSUMER, GroupFate.LOST)
-                        + effect.count(Group.Kind.CONSUMER, GroupFate.NO_QUORUM));
+                effect.count(RaftGroup.Kind.STREAM, GroupOutcome.NO_QUORUM)
+                        + effect.count(RaftGroup.Kind.STREAM, GroupOutcome.READ_ONLY),
+                effect.count(RaftGroup.Kind.CONSUMER, GroupOutcome.LOST)
+                        + effect.count(RaftGroup.Kind.CONSUMER, GroupOutcome.NO_QUORUM));
     }
 
     /** Streams of one kind are planned once: that must give the same number of steps, or the same refusal. */
@@ -148,9 +158,9 @@ class SurvivalTest {
         var planned = new TreeSet<Boolean>();
         for (int run = 0; run < 20; run++) {
             ResolvedTopology topology = Topologies.resolve(manyStreams(version, random));
-            var recovery = new ForeseenRecovery(topology, new Plan.Source("t.yaml", ""), null);
+            var recovery = new RecoveryForecast(topology, new Plan.Source("t.yaml", ""), null);
             for (LossCase loss : LossCase.ofSites(topology)) {
-                SurvivalTable.Recovery forecast = recovery.of(loss);
+                SurvivalTable.Recovery forecast = recovery.summarizeRecoveryFrom(loss);
                 PlanResult fullResult = recovery.plan(loss).orElseThrow();
 
                 if (fullResult instanceof PlanResult.Planned plannedResult) {
@@ -158,7 +168,7 @@ class SurvivalTest {
                             .isEqualTo(plannedResult.plan().steps().size());
                 } else if (fullResult instanceof PlanResult.Refused refused) {
                     assertThat(forecast.text())
-                            .endsWith(refused.reasons().get(0).sentence());
+                            .endsWith(refused.reasons().get(0).problem());
                 }
                 planned.add(fullResult instanceof PlanResult.Planned);
             }
@@ -194,13 +204,14 @@ class SurvivalTest {
         return yaml.toString();
     }
 
-    private static long count(List<Survival.Effect> effects, java.util.function.Predicate<Survival.Effect> what) {
+    private static long count(
+            List<SurvivalAnalysis.Effect> effects, java.util.function.Predicate<SurvivalAnalysis.Effect> what) {
         return effects.stream().filter(what).count();
     }
 
-    private static List<Group> groups(Random random, List<ServerName> servers) {
-        var groups = new ArrayList<Group>();
-        groups.add(Group.onServers(Group.Kind.META, "", "", servers, false));
+    private static List<RaftGroup> groups(Random random, List<ServerName> servers) {
+        var groups = new ArrayList<RaftGroup>();
+        groups.add(RaftGroup.onServers(RaftGroup.Kind.META, "", "", servers, false));
         for (int i = 0; i < 12; i++) {
             var left = new ArrayList<>(servers);
             java.util.Collections.shuffle(left, random);
@@ -214,13 +225,14 @@ class SurvivalTest {
             boolean placed = random.nextBoolean();
             groups.add(
                     placed
-                            ? Group.onServers(
-                                    random.nextBoolean() ? Group.Kind.STREAM : Group.Kind.CONSUMER,
+                            ? RaftGroup.onServers(
+                                    random.nextBoolean() ? RaftGroup.Kind.STREAM : RaftGroup.Kind.CONSUMER,
                                     "APP",
                                     "g" + i,
                                     servers.subList(0, Math.min(replicas, servers.size())),
                                     random.nextBoolean())
-                            : new Group(Group.Kind.STREAM, "APP", "g" + i, replicas, places, random.nextBoolean()));
+                            : new RaftGroup(
+                                    RaftGroup.Kind.STREAM, "APP", "g" + i, replicas, places, random.nextBoolean()));
         }
         return groups;
     }
@@ -234,7 +246,7 @@ class SurvivalTest {
         assertThat(Combinations.of(2, 3)).isEmpty();
         assertThat(Combinations.count(50, 3)).isEqualTo(19_600);
         assertThat(Combinations.count(1000, 500)).isEqualTo(Long.MAX_VALUE);
-        assertThat(Failures.feasible(1000, 3)).isFalse();
+        assertThat(ServerFailures.isFeasible(1000, 3)).isFalse();
     }
 
     private static Set<ServerName> names(String... names) {

@@ -32,7 +32,7 @@ final class ArchiveReaderTest {
 
     @Test
     void gatheredArchiveIsReadAsASnapshot() throws Exception {
-        ClusterSnapshot snapshot = ArchiveReader.read(GATHERED, Expected.NOTHING);
+        ClusterSnapshot snapshot = ArchiveReader.read(GATHERED, ExpectedCluster.NONE);
 
         assertThat(snapshot.cluster()).isEqualTo("STRETCH");
         assertThat(snapshot.domain()).isEqualTo("hub");
@@ -45,7 +45,7 @@ final class ArchiveReaderTest {
         assertThat(snapshot.streams()).extracting(StreamState::name).containsExactly("KV_x", "foo", "r1");
         StreamState foo = snapshot.streams().get(1);
         assertThat(foo.now().leader()).isEqualTo(new ServerName("us_2"));
-        assertThat(foo.now().copies()).hasSize(3).allMatch(c -> c.messages() == 5);
+        assertThat(foo.now().replicas()).hasSize(3).allMatch(c -> c.messages() == 5);
         assertThat(Objects.requireNonNull(foo.consumers().get(0).now()).ackFloor())
                 .isEqualTo(2);
         assertThat(foo.now().listed()).isNull();
@@ -66,7 +66,7 @@ final class ArchiveReaderTest {
 
         for (Path file :
                 new Path[] {cut, text, empty, odd, json, bare, nonsense, directory, directory.resolve("none")}) {
-            assertThatThrownBy(() -> ArchiveReader.read(file, Expected.NOTHING))
+            assertThatThrownBy(() -> ArchiveReader.read(file, ExpectedCluster.NONE))
                     .as(file.toString())
                     .isInstanceOf(StretchcException.class)
                     .message()
@@ -89,7 +89,7 @@ final class ArchiveReaderTest {
                         "j",
                         "{\"data"));
 
-        ClusterSnapshot snapshot = ArchiveReader.read(file, Expected.NOTHING);
+        ClusterSnapshot snapshot = ArchiveReader.read(file, ExpectedCluster.NONE);
 
         assertThat(snapshot.gaps())
                 .anyMatch(

@@ -74,7 +74,9 @@ final class ObserverTest {
         StreamState stream = snapshot.streams().get(0);
         assertThat(stream.now().leader()).isEqualTo(new ServerName("b"));
         assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
-        assertThat(stream.now().copies()).extracting(StreamState.Copy::messages).containsExactly(1L, 2L);
+        assertThat(stream.now().replicas())
+                .extracting(StreamState.Replica::messages)
+                .containsExactly(1L, 2L);
     }
 
     @Test
@@ -246,10 +248,10 @@ final class ObserverTest {
             }
         };
         var observer =
-                new Observer(cluster, new TreeMap<>(Map.of("APP", unresponsiveAccount)), Timeouts.USUAL, now::get);
+                new Observer(cluster, new TreeMap<>(Map.of("APP", unresponsiveAccount)), Timeouts.DEFAULT, now::get);
 
-        observer.observe(Expected.NOTHING);
-        observer.observe(Expected.NOTHING);
+        observer.observe(ExpectedCluster.NONE);
+        observer.observe(ExpectedCluster.NONE);
 
         assertThat(timeouts).containsExactly(Duration.ofSeconds(8), Duration.ofSeconds(3));
     }
@@ -498,7 +500,7 @@ final class ObserverTest {
 
         assertThat(snapshot.streams())
                 .hasSize(46)
-                .allMatch(s -> s.now().copies().size() == 1)
+                .allMatch(s -> s.now().replicas().size() == 1)
                 .extracting(StreamState::account)
                 .contains("acc000", "acc144");
         assertThat(snapshot.gaps()).noneMatch(g -> g.isAboutServer(new ServerName("a")));
@@ -535,9 +537,12 @@ final class ObserverTest {
         ClusterSnapshot behind = Snapshots.of(new Arriving(new AtomicInteger(), 10));
 
         ClusterSnapshot polled = new Observer(
-                        new Arriving(new AtomicInteger(), 25), new TreeMap<>(), Timeouts.USUAL, InstantSource.system())
+                        new Arriving(new AtomicInteger(), 25),
+                        new TreeMap<>(),
+                        Timeouts.DEFAULT,
+                        InstantSource.system())
                 .withoutConfigurations()
-                .observe(Expected.NOTHING);
+                .observe(ExpectedCluster.NONE);
 
         var lists = new Account(
                 new ClusterQuery.Reply.Answer("{\"total\":2,\"streams\":[\"S\",\"GONE\"]}"),
@@ -545,13 +550,13 @@ final class ObserverTest {
         ClusterSnapshot readTwice =
                 Snapshots.of(new Arriving(new AtomicInteger(), 25), new TreeMap<>(Map.of("A", lists)));
 
-        assertThat(busy.streams().get(0).ahead()).isEmpty();
+        assertThat(busy.streams().get(0).findReplicaAheadOfLeader()).isEmpty();
         assertThat(readTwice.streams())
                 .filteredOn(s -> s.name().equals("S"))
                 .singleElement()
-                .matches(s -> s.ahead().isEmpty());
-        assertThat(polled.streams().get(0).ahead()).isEmpty();
-        assertThat(behind.streams().get(0).ahead())
+                .matches(s -> s.findReplicaAheadOfLeader().isEmpty());
+        assertThat(polled.streams().get(0).findReplicaAheadOfLeader()).isEmpty();
+        assertThat(behind.streams().get(0).findReplicaAheadOfLeader())
                 .get()
                 .matches(c -> c.server().text().equals("b"));
     }
@@ -594,7 +599,7 @@ final class ObserverTest {
         assertThat(snapshot.streams())
                 .hasSize(10_000)
                 .allMatch(s -> s.members().size() == 3
-                        && s.now().copies().size() == 3
+                        && s.now().replicas().size() == 3
                         && s.now().leader() != null
                         && s.consumers().get(0).now() != null);
     }

@@ -31,8 +31,8 @@ final class ServerReplyParserTest {
         String routes = "[{\"remote_name\":\"b\",\"rtt\":\"1.5ms\"},{\"remote_name\":\"b\",\"rtt\":\"850µs\"},"
                 + "{\"remote_name\":\"b\",\"rtt\":\"0s\"},{\"remote_name\":\"c\"}]";
 
-        assertThat(ServerReplyParser.parseRoundTrips(JsonText.tree(routes)))
-                .containsExactly(new ServerState.Trip(new ServerName("b"), Duration.ofNanos(850_000)));
+        assertThat(ServerReplyParser.parseRoundTrips(JsonText.parseOrMissing(routes)))
+                .containsExactly(new ServerState.RoundTrip(new ServerName("b"), Duration.ofNanos(850_000)));
     }
 
     private static String pingReply(String cluster, int known, String more) {

@@ -20,7 +20,7 @@ public final class Snapshots {
 
     /** Observes a cluster with connections to other accounts. */
     static ClusterSnapshot of(ClusterQuery system, SortedMap<String, ClusterQuery> accounts) throws QueryFault {
-        return new Observer(system, accounts, SHORT, InstantSource.system()).observe(Expected.NOTHING);
+        return new Observer(system, accounts, SHORT, InstantSource.system()).observe(ExpectedCluster.NONE);
     }
 
     /** A fake cluster that computes each reply on demand. */

@@ -16,19 +16,21 @@ class RestartSafetyTest {
 
     @Test
     void aHealthyClusterAllowsARestart() {
-        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+                .isTrue();
     }
 
     @Test
     void aLaggingStreamReplicaOnAnotherServerDelaysTheRestart() {
         world.stream("foo").behind.add("us_2");
 
-        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isFalse();
+        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+                .isFalse();
     }
 
     @Test
     void aMetaGroupWithoutALeaderDelaysTheRestart() {
-        assertThat(RestartSafety.of(world.leaderless().look(), RESTARTING).allowsRestart())
+        assertThat(RestartSafety.of(world.leaderless().snapshot(), RESTARTING).allowsRestart())
                 .isFalse();
     }
 
@@ -49,14 +51,16 @@ class RestartSafetyTest {
     void aConsumerWithOneReplicaDoesNotDelayTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1");
 
-        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+                .isTrue();
     }
 
     @Test
     void aConsumerWithTwoReplicasDelaysTheRestartOnlyWhileTheOtherOneLags() {
         world.stream("foo").consumerMembers = List.of("us_1", "emea_1");
 
-        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+                .isTrue();
         assertThat(withLaggingConsumerReplica("emea_1").allowsRestart()).isFalse();
     }
 
@@ -71,7 +75,7 @@ class RestartSafetyTest {
     void aConsumerWhoseLeaderHasLostItsFollowersDoesNotDelayTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1", "us_3", "emea_3");
 
-        assertThat(RestartSafety.of(world.killed("us_3", "emea_3").look(), RESTARTING)
+        assertThat(RestartSafety.of(world.killed("us_3", "emea_3").snapshot(), RESTARTING)
                         .findBlockingConsumers())
                 .isEmpty();
     }
@@ -80,7 +84,7 @@ class RestartSafetyTest {
     void aConsumerWithAPeerThatIsDownDelaysTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1", "emea_1", "us_3");
 
-        assertThat(RestartSafety.of(world.killed("us_3").look(), RESTARTING).findBlockingConsumers())
+        assertThat(RestartSafety.of(world.killed("us_3").snapshot(), RESTARTING).findBlockingConsumers())
                 .containsExactly("APP/foo/dur");
     }
 
@@ -88,13 +92,15 @@ class RestartSafetyTest {
     void aConsumerWithAStalePeerDoesNotDelayTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1", "emea_1", "removed_1");
 
-        assertThat(RestartSafety.of(world.look(), RESTARTING).allowsRestart()).isTrue();
+        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+                .isTrue();
     }
 
     private RestartSafety withLaggingConsumerReplica(String server) {
-        ClusterSnapshot snapshot = world.look()
-                .replacing((group, peer) ->
-                        !group.consumer().isEmpty() && peer.is(new ServerName(server)) ? peer.keepingUp(false) : peer);
+        ClusterSnapshot snapshot = world.snapshot()
+                .replacing((group, peer) -> !group.consumer().isEmpty() && peer.is(new ServerName(server))
+                        ? peer.withKeepsUp(false)
+                        : peer);
         return RestartSafety.of(snapshot, RESTARTING);
     }
 }

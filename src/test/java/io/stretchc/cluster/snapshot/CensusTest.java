@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CensusTest {
-    private static final Census.Roll EXPECTED =
-            new Census.Roll("C", List.of(name("a"), name("b")), List.of(name("arbiter")));
+    private static final Census.ExpectedServers EXPECTED =
+            new Census.ExpectedServers("C", List.of(name("a"), name("b")), List.of(name("arbiter")));
 
     private static ServerName name(String text) {
         return new ServerName(text);
@@ -60,12 +60,12 @@ final class CensusTest {
                 EXPECTED);
 
         assertThat(census.missing()).containsExactly(name("b"));
-        assertThat(census.strangers()).containsExactly(name("x"));
-        assertThat(census.doubles()).containsExactly(name("a"));
+        assertThat(census.undeclared()).containsExactly(name("x"));
+        assertThat(census.duplicates()).containsExactly(name("a"));
         assertThat(census.foreignClusters()).isEmpty();
-        assertThat(census.twoLeaders()).isTrue();
-        assertThat(census.mixedVersions()).isTrue();
-        assertThat(census.tooOld()).isEqualTo(new ServerVersion(2, 8, 4));
+        assertThat(census.hasSeveralMetaLeaders()).isTrue();
+        assertThat(census.hasMixedVersions()).isTrue();
+        assertThat(census.unsupportedVersion()).isEqualTo(new ServerVersion(2, 8, 4));
     }
 
     @Test
@@ -74,12 +74,14 @@ final class CensusTest {
         ServerState other = responding("o", "9", "OTHER", "2.10.0");
         ServerState greeted = greetingOnly("o", "9", "OTHER", "2.10.0");
 
-        assertThat(Census.of(snapshot(own, other), EXPECTED).connected()).containsExactly("OTHER");
-        assertThat(Census.of(snapshot(own, other), EXPECTED).twoClusters()).isFalse();
+        assertThat(Census.of(snapshot(own, other), EXPECTED).connectedClusters())
+                .containsExactly("OTHER");
+        assertThat(Census.of(snapshot(own, other), EXPECTED).hasForeignClusters())
+                .isFalse();
         assertThat(Census.of(snapshot(other), EXPECTED).foreignClusters())
                 .as("instead of it")
                 .containsExactly("OTHER");
-        assertThat(Census.of(snapshot(own, greeted), null).twoClusters())
+        assertThat(Census.of(snapshot(own, greeted), null).hasForeignClusters())
                 .as("apart")
                 .isTrue();
     }
@@ -88,7 +90,7 @@ final class CensusTest {
     void serverThatOnlyGreetsIsPartitioned() {
         Census census = Census.of(snapshot(greetingOnly("b", "9", "C", "2.10.0")), EXPECTED);
 
-        assertThat(census.cutOff()).containsExactly(name("b"));
-        assertThat(census.twoClusters()).isFalse();
+        assertThat(census.partitioned()).containsExactly(name("b"));
+        assertThat(census.hasForeignClusters()).isFalse();
     }
 }

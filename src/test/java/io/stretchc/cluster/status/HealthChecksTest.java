@@ -42,8 +42,8 @@ final class HealthChecksTest {
 
     private static List<Finding> evaluate(
             World world, @Nullable ClusterSnapshot previous, @Nullable ClusterSnapshot baseline) {
-        return Invariants.judge(
-                new CheckContext(World.TOPOLOGY, world.look(), previous, baseline, Configurations.UNKNOWN));
+        return HealthChecks.evaluateInvariants(
+                new CheckContext(World.TOPOLOGY, world.snapshot(), previous, baseline, ConfigComparison.UNKNOWN));
     }
 
     private static List<String> describe(List<Finding> findings, Verdict verdict) {
@@ -66,7 +66,7 @@ final class HealthChecksTest {
 
     @Test
     void healthyClusterSatisfiesAllInvariantsExceptTheUnknownConfiguration() {
-        List<Finding> findings = evaluate(World.healthy(), null, World.healthy().look());
+        List<Finding> findings = evaluate(World.healthy(), null, World.healthy().snapshot());
 
         assertThat(describe(findings, Verdict.BROKEN)).isEmpty();
         assertThat(findings.stream().filter(f -> f.verdict() == Verdict.UNKNOWN))
@@ -87,8 +87,8 @@ final class HealthChecksTest {
                 Topologies.resolve(Topologies.STRETCH.replace("defaults:\n", "defaults:\n  jetstream: false\n"));
         World world = World.healthy().leaderless();
 
-        List<Finding> findings =
-                Invariants.judge(new CheckContext(core, world.look(), null, null, Configurations.UNKNOWN));
+        List<Finding> findings = HealthChecks.evaluateInvariants(
+                new CheckContext(core, world.snapshot(), null, null, ConfigComparison.UNKNOWN));
 
         assertThat(findings)
                 .filteredOn(f -> List.of(Invariant.IV101, Invariant.IV102, Invariant.IV103)
@@ -185,9 +185,10 @@ final class HealthChecksTest {
     @Test
     void serverInAFailureScopeKeepsItsSiteForLeaderPlacement() {
         World world = World.healthy();
-        ResolvedTopology scattered = FailureScope.in(World.TOPOLOGY, new SiteName("emea_1,us_1"));
+        ResolvedTopology scattered = FailureScope.regroupIfKnown(World.TOPOLOGY, new SiteName("emea_1,us_1"));
 
-        assertThat(Invariants.judge(new CheckContext(scattered, world.look(), null, null, Configurations.UNKNOWN)))
+        assertThat(HealthChecks.evaluateInvariants(
+                        new CheckContext(scattered, world.snapshot(), null, null, ConfigComparison.UNKNOWN)))
                 .filteredOn(f -> f.invariant() == Invariant.IV208)
                 .extracting(Finding::verdict)
                 .containsOnly(Verdict.HOLDS);
@@ -252,19 +253,19 @@ final class HealthChecksTest {
         ClusterStatus status = world.status();
 
         assertThat(violations(world)).singleElement(STRING).startsWith(code).contains(text);
-        assertThat(Stream.concat(status.troubles().stream(), status.faults().stream())
-                        .map(Problem::reason))
+        assertThat(Stream.concat(status.streamProblems().stream(), status.clusterProblems().stream())
+                        .map(Problem::kind))
                 .containsExactly(reason);
         // Both commands give the remedy; neither just refers to the other.
-        assertThat(status.next()).extracting(NextStep::command).containsOnlyNulls();
-        assertThat(Invariants.needPlan(World.TOPOLOGY, world.look())).isFalse();
+        assertThat(status.nextSteps()).extracting(NextStep::command).containsOnlyNulls();
+        assertThat(HealthChecks.needsPlan(World.TOPOLOGY, world.snapshot())).isFalse();
     }
 
     @Test
     void missingTagsNeedAPlan() {
         World tagless = healthyExcept(w -> w.server("us_1").tags = List.of("unique:us_1"));
 
-        assertThat(Invariants.needPlan(World.TOPOLOGY, tagless.look())).isTrue();
+        assertThat(HealthChecks.needsPlan(World.TOPOLOGY, tagless.snapshot())).isTrue();
     }
 
     /** Automatic renewal happens about then, so a scheduled {@code verify} must not fail. */
@@ -274,8 +275,8 @@ final class HealthChecksTest {
         world.server("us_1").links = links("2026-01-20T00:00:00Z");
 
         assertThat(violations(world)).isEmpty();
-        assertThat(world.status().faults())
-                .extracting(Problem::reason, Problem::text)
+        assertThat(world.status().clusterProblems())
+                .extracting(Problem::kind, Problem::text)
                 .containsExactly(tuple(
                         ProblemKind.CERTIFICATE_EXPIRY_WARNING,
                         "Certificates end within 30 days, the first on 2026-01-20, on `us_1`."));
@@ -289,10 +290,11 @@ final class HealthChecksTest {
                 .servers()
                 .forEach(s -> world.server(s.name().text()).links = new ServerState.Links(
                         "2026-01-01T00:00:00Z", names(linked.backbone()), List.of(), List.of("x"), null, 0, List.of()));
-        ClusterSnapshot snapshot = world.look();
+        ClusterSnapshot snapshot = world.snapshot();
 
         assertThat(describe(
-                        Invariants.judge(new CheckContext(linked, snapshot, null, null, Configurations.UNKNOWN)),
+                        HealthChecks.evaluateInvariants(
+                                new CheckContext(linked, snapshot, null, null, ConfigComparison.UNKNOWN)),
                         Verdict.BROKEN))
                 .filteredOn(t -> t.startsWith("IV404"))
                 .hasSize(linked.leafClusters().size())
@@ -313,7 +315,7 @@ final class HealthChecksTest {
         world.stream("foo").ackFloor = 2;
 
         assertThat(describe(evaluate(world, null, null), Verdict.BROKEN)).isEmpty();
-        assertThat(describe(evaluate(world, world.look(), null), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
                 .singleElement(STRING)
                 .startsWith("IV211 stream APP/copy: The stream ends at 5, but `foo`, which it mirrors, ends at 2.");
     }
@@ -324,7 +326,7 @@ final class HealthChecksTest {
             w.stream("foo").behind.add("us_1");
             w.stream("foo").messages.put("us_1", 3L);
         });
-        ClusterSnapshot before = world.look();
+        ClusterSnapshot before = world.snapshot();
         world.stream("foo").messages.putAll(Map.of("emea_1", 9L, "us_2", 9L));
 
         assertThat(describe(evaluate(world, null, before), Verdict.BROKEN))
@@ -368,7 +370,7 @@ final class HealthChecksTest {
                         "IV106 servers: These servers switched their JetStream off themselves, as with a full disk, and"
                                 + " their stores have their data: `us_3`.");
         assertThat(violations(healthyExcept(w -> {
-                    w.counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+                    w.withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
                     w.server("us_3").jetstream = JetStream.DISABLED;
                 })))
                 .contains("IV106 servers: JetStream is off, as after a removal from the meta group, on `us_3`.");
@@ -385,7 +387,7 @@ final class HealthChecksTest {
 
     @Test
     void declaredServerRemovedFromTheMetaGroupIsAStaleStreamMember() {
-        World world = World.healthy().counting(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
+        World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
 
         assertThat(violations(world))
                 .contains(
@@ -410,10 +412,10 @@ final class HealthChecksTest {
 
         assertThat(describe(evaluate(world), Verdict.BROKEN)).isEmpty();
         assertThat(describe(evaluate(world), Verdict.UNKNOWN)).anyMatch(u -> u.startsWith("IV209 stream APP/foo"));
-        assertThat(describe(evaluate(world, World.healthy().look(), null), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, World.healthy().snapshot(), null), Verdict.BROKEN))
                 .as("they moved")
                 .isEmpty();
-        assertThat(describe(evaluate(world, world.look(), null), Verdict.BROKEN))
+        assertThat(describe(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
                 .containsExactly(
                         "IV209 stream APP/foo: The current replicas differ although none of them changes: `emea_1` has"
                                 + " 5 messages, 1 to 5; `us_1` has 3 messages, 1 to 3; `us_2` has 5 messages, 1 to 5.");
@@ -426,7 +428,7 @@ final class HealthChecksTest {
         world.stream("foo").leader = "us_3";
         world.stream("foo").messages.putAll(Map.of("emea_3", 0L, "us_3", 0L));
 
-        assertThat(invariants(evaluate(world, world.look(), null), Verdict.BROKEN))
+        assertThat(invariants(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
                 .doesNotContain(Invariant.IV209);
     }
 
@@ -437,7 +439,7 @@ final class HealthChecksTest {
             w.stream("foo").behind.add("us_1");
         });
 
-        assertThat(invariants(evaluate(world, world.look(), null), Verdict.BROKEN))
+        assertThat(invariants(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
                 .doesNotContain(Invariant.IV209);
     }
 
@@ -458,7 +460,7 @@ final class HealthChecksTest {
     @Test
     void lostStreamsMessagesAndAcksSinceTheBaselineAreViolations() {
         ClusterSnapshot baseline =
-                healthyExcept(w -> w.with("bar", new World.Stream("us_1"))).look();
+                healthyExcept(w -> w.with("bar", new World.Stream("us_1"))).snapshot();
         World world = healthyExcept(w -> {
             w.stream("foo").messages.replaceAll((s, n) -> 2L);
             w.stream("foo").ackFloor = 1;
@@ -474,7 +476,7 @@ final class HealthChecksTest {
 
     @Test
     void messagesAreNotLostWhileOneReplicaRemains() {
-        ClusterSnapshot baseline = World.healthy().look();
+        ClusterSnapshot baseline = World.healthy().snapshot();
 
         assertThat(invariants(evaluate(World.healthy().killed("us_1", "us_2", "us_3"), null, baseline), Verdict.BROKEN))
                 .noneMatch(Invariant::needsBaseline);
@@ -491,16 +493,16 @@ final class HealthChecksTest {
             world.server(s.name().text()).digest = "sha256:1111111111111111";
         });
         var digests = new TreeMap<String, String>();
-        World.TOPOLOGY.backbone().servers().forEach(s -> digests.put(s.file(), "sha256:1111111111111111"));
+        World.TOPOLOGY.backbone().servers().forEach(s -> digests.put(s.configPath(), "sha256:1111111111111111"));
         digests.put("servers/us_1.conf", "sha256:2222222222222222");
         digests.remove("servers/us_2.conf");
 
-        List<Finding> findings = Invariants.judge(new CheckContext(
+        List<Finding> findings = HealthChecks.evaluateInvariants(new CheckContext(
                 World.TOPOLOGY,
-                world.look(),
+                world.snapshot(),
                 null,
                 null,
-                new Configurations(digests, Map.of(), /* coversAllSettings= */ false)));
+                new ConfigComparison(digests, Map.of(), /* coversAllSettings= */ false)));
 
         assertThat(describe(findings, Verdict.BROKEN))
                 .contains("IV108 server us_1: The server runs the configuration sha256:111111111111, but the compiled"
@@ -515,9 +517,9 @@ final class HealthChecksTest {
         World world = World.healthy();
         var differences = new HashMap<ServerName, List<String>>();
         World.TOPOLOGY.backbone().servers().forEach(s -> differences.put(s.name(), List.of()));
-        var same = new Configurations(new TreeMap<>(), Map.copyOf(differences), /* coversAllSettings= */ false);
+        var same = new ConfigComparison(new TreeMap<>(), Map.copyOf(differences), /* coversAllSettings= */ false);
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
-        var other = new Configurations(new TreeMap<>(), differences, /* coversAllSettings= */ true);
+        var other = new ConfigComparison(new TreeMap<>(), differences, /* coversAllSettings= */ true);
 
         assertThat(evaluate(world, same)).noneMatch(f -> f.verdict() != Verdict.HOLDS);
         assertThat(describe(evaluate(world, other), Verdict.BROKEN))
@@ -525,8 +527,8 @@ final class HealthChecksTest {
                         + " `servers/us_1.conf`: `max_payload`, `cluster.pool_size`.");
     }
 
-    private static List<Finding> evaluate(World world, Configurations running) {
-        return Invariants.judge(new CheckContext(World.TOPOLOGY, world.look(), null, null, running));
+    private static List<Finding> evaluate(World world, ConfigComparison running) {
+        return HealthChecks.evaluateInvariants(new CheckContext(World.TOPOLOGY, world.snapshot(), null, null, running));
     }
 
     @Test
@@ -545,8 +547,8 @@ final class HealthChecksTest {
     void everyInvariantHasAPageWithARemedy() {
         assertThat(Invariant.values()).allSatisfy(i -> {
             assertThat(i.title()).doesNotEndWith(".");
-            assertThat(i.wayOut()).endsWith(".").hasSizeGreaterThan(40).doesNotContain("\n");
-            assertThat(PackagedText.of("codes/" + i + ".md"))
+            assertThat(i.remedy()).endsWith(".").hasSizeGreaterThan(40).doesNotContain("\n");
+            assertThat(PackagedText.read("codes/" + i + ".md"))
                     .startsWith("# " + i + ": " + i.title() + "\nverify\n\n")
                     .containsOnlyOnce("\n\nWhat to do\n")
                     .doesNotContainPattern("[^\\n]{91}");

@@ -15,7 +15,7 @@ class ReplacementResolverTest {
         World world = World.healthy();
         world.killed("us_1", "us_2", "us_3");
         world.started("us_1.1").started("us_2.1").started("us_3.1");
-        world.counting(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
+        world.withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
         world.claimedBy("emea_1");
         return world;
     }
@@ -23,13 +23,13 @@ class ReplacementResolverTest {
     @Test
     void runningReplacementsTakeThePlaceOfLostServers() {
         ReplacementResolver resolved =
-                ReplacementResolver.of(World.TOPOLOGY, replaced().look());
+                ReplacementResolver.of(World.TOPOLOGY, replaced().snapshot());
 
         assertThat(resolved.topology().backbone().voters().stream()
                         .map(ServerModel::name)
                         .map(Object::toString))
                 .containsExactly("emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
-        assertThat(resolved.topology().backbone().reserves().stream()
+        assertThat(resolved.topology().backbone().standbys().stream()
                         .map(ServerModel::name)
                         .map(Object::toString))
                 .doesNotContain("us_1.1", "us_2.1", "us_3.1");
@@ -37,12 +37,12 @@ class ReplacementResolverTest {
         assertThat(resolved.notes().get(0))
                 .contains("`us`", "`us_1.1`, `us_2.1`, `us_3.1`", "`{ name: us_1, generation: 1, ... }`");
         var cluster = resolved.topology().backbone();
-        var expected = new Census.Roll(
+        var expected = new Census.ExpectedServers(
                 cluster.name(),
                 cluster.servers().stream().map(ServerModel::name).toList(),
                 List.of());
-        assertThat(Census.of(replaced().look(), expected).missing()).isEmpty();
-        assertThat(Census.of(replaced().look(), expected).strangers()).isEmpty();
+        assertThat(Census.of(replaced().snapshot(), expected).missing()).isEmpty();
+        assertThat(Census.of(replaced().snapshot(), expected).undeclared()).isEmpty();
     }
 
     /** One server was added after an earlier rebuild of the site. */
@@ -53,14 +53,14 @@ class ReplacementResolverTest {
                 .replace("{ name: us_2,", "{ name: us_2, generation: 1,"));
         World world = World.healthy().killed("us_1", "us_2", "us_3");
         world.started("us_1.2").started("us_2.2").started("us_3.1");
-        world.counting(6, "emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
+        world.withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
 
-        ReplacementResolver resolved = ReplacementResolver.of(topology, world.look());
+        ReplacementResolver resolved = ReplacementResolver.of(topology, world.snapshot());
 
         assertThat(resolved.topology().backbone().servers())
                 .extracting(s -> s.name().text())
                 .containsExactlyInAnyOrder("emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
-        assertThat(topology.backbone().replacements("us_1.1"))
+        assertThat(topology.backbone().replacementsOf("us_1.1"))
                 .extracting(s -> s.name().text())
                 .containsExactly("us_1.2");
     }
@@ -68,9 +68,9 @@ class ReplacementResolverTest {
     @Test
     void gapsAboutReplacedServersAreNotWarnings() {
         World world = replaced().gap("server us_1", "did not answer").gap("server us_1.2", "did not answer");
-        var topology = ReplacementResolver.of(World.TOPOLOGY, world.look()).topology();
+        var topology = ReplacementResolver.of(World.TOPOLOGY, world.snapshot()).topology();
 
-        assertThat(StatusReader.read(topology, world.look(), null, "stretch.yaml", List.of())
+        assertThat(StatusReader.read(topology, world.snapshot(), null, "stretch.yaml", List.of())
                         .warnings())
                 .filteredOn(w -> w.startsWith("Not seen"))
                 .containsExactly("Not seen: server us_1.2: did not answer");
@@ -81,12 +81,12 @@ class ReplacementResolverTest {
         World world = replaced();
         world.started("us_2");
 
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.look()).topology())
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.snapshot()).topology())
                 .isEqualTo(World.TOPOLOGY);
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().look())
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().snapshot())
                         .topology())
                 .isEqualTo(World.TOPOLOGY);
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().look())
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().snapshot())
                         .notes())
                 .isEmpty();
     }
@@ -96,7 +96,7 @@ class ReplacementResolverTest {
         World world = World.healthy();
         world.killed("us_1", "us_2", "us_3").leaderless();
 
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.look()).topology())
+        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.snapshot()).topology())
                 .isEqualTo(World.TOPOLOGY);
     }
 }

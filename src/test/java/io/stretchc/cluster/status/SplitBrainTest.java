@@ -18,8 +18,10 @@ class SplitBrainTest {
                 running("a1", "a2", "a3", "a4", "a5").ledBy("a1").orders("a1", "a2", "b1"));
 
         assertThat(survey.splitBrain()).isEmpty();
-        assertThat(status(survey).servers()).filteredOn(ServerStatus::cutOff).hasSize(5);
-        assertThat(status(survey).next()).contains(REPAIR);
+        assertThat(status(survey).servers())
+                .filteredOn(ServerStatus::isPartitioned)
+                .hasSize(5);
+        assertThat(status(survey).nextSteps()).contains(REPAIR);
     }
 
     @Test
@@ -34,7 +36,7 @@ class SplitBrainTest {
             assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
             assertThat(status.headline()).contains("1 stream accepts writes on both sides (`APP/ORDERS`)");
             assertThat(status.meta().leader()).isEqualTo(new ServerName("b1"));
-            assertThat(status.next())
+            assertThat(status.nextSteps())
                     .singleElement()
                     .satisfies(step -> assertThat(step.text())
                             .contains("Do not repair the link yet", "First stop `a1` (host `ha1`, store `/data/a1`)")
@@ -92,7 +94,7 @@ class SplitBrainTest {
         var unqueried = List.of(new Survey.Unqueried(new ServerName("a1"), "TLS fails."));
         var survey = new Survey(TwoSites.TOPOLOGY, survey(running("b1", "b2")).partitions(), unqueried);
 
-        assertThat(status(survey).next().get(0).text()).contains("Split-brain cannot be ruled out", "TLS fails.");
+        assertThat(status(survey).nextSteps().get(0).text()).contains("Split-brain cannot be ruled out", "TLS fails.");
     }
 
     private static ClusterStatus status(Survey survey) {

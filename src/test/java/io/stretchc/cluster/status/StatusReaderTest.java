@@ -21,7 +21,7 @@ final class StatusReaderTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 
     private static List<String> commands(ClusterStatus status) {
-        return status.next().stream()
+        return status.nextSteps().stream()
                 .flatMap(step -> Stream.ofNullable(step.command()))
                 .toList();
     }
@@ -29,11 +29,11 @@ final class StatusReaderTest {
     /** Returns the status with a recommended plan. */
     private static ClusterStatus withPlan(World world) {
         var recommended = NextStep.run(NextStep.Kind.PLAN, "To be done:", "stretchc plan stretch.yaml -o plan.yaml");
-        return StatusReader.read(World.TOPOLOGY, world.look(), null, "stretch.yaml", List.of(recommended));
+        return StatusReader.read(World.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(recommended));
     }
 
     private static List<ProblemKind> streamProblemKinds(ClusterStatus status) {
-        return status.troubles().stream().map(Problem::reason).toList();
+        return status.streamProblems().stream().map(Problem::kind).toList();
     }
 
     @Test
@@ -44,11 +44,11 @@ final class StatusReaderTest {
         assertThat(status.headline())
                 .isEqualTo("healthy: 6 of 6 servers answer, `emea_1` leads the meta group of 6, the only stream is"
                         + " intact");
-        assertThat(status.meta().needed()).isEqualTo(4);
-        assertThat(status.meta().margin()).isEqualTo(2);
-        assertThat(status.troubles()).isEmpty();
+        assertThat(status.meta().quorum()).isEqualTo(4);
+        assertThat(status.meta().faultTolerance()).isEqualTo(2);
+        assertThat(status.streamProblems()).isEmpty();
         assertThat(status.warnings()).isEmpty();
-        assertThat(status.next()).extracting(NextStep::kind).containsExactly(NextStep.Kind.VERIFY);
+        assertThat(status.nextSteps()).extracting(NextStep::kind).containsExactly(NextStep.Kind.VERIFY);
     }
 
     /** The lost host boots, and its server runs beside the stand-in that took its place. */
@@ -60,9 +60,9 @@ final class StatusReaderTest {
                         .replace(
                                 "placements:\n",
                                 "    stand_ins: [{ for: us_1, host: 10.2.0.1, ports: { client: 4230, cluster: 4250 } }]\nplacements:\n"));
-        ClusterSnapshot snapshot = World.of(topology).look();
+        ClusterSnapshot snapshot = World.of(topology).snapshot();
         ServerState booted = snapshot.server(new ServerName("us_1")).orElseThrow();
-        List<String> tags = topology.backbone().reserves(Role.STAND_IN).get(0).tags();
+        List<String> tags = topology.backbone().standbys(Role.STAND_IN).get(0).tags();
         var standIn = new ServerState(
                 booted.name(),
                 booted.peer(),
@@ -84,11 +84,11 @@ final class StatusReaderTest {
 
         ClusterStatus status = StatusReader.read(topology, both, null, "stretch.yaml", List.of());
 
-        assertThat(status.next())
+        assertThat(status.nextSteps())
                 .singleElement()
                 .satisfies(n -> assertThat(n.text())
                         .contains("`us_1` on the host `10.1.0.1`, which has run since 2026-01-01T00:00:00Z"));
-        assertThat(status.next()).extracting(NextStep::kind).containsExactly(NextStep.Kind.CHECK_AGAIN);
+        assertThat(status.nextSteps()).extracting(NextStep::kind).containsExactly(NextStep.Kind.CHECK_AGAIN);
         assertThat(commands(status)).containsExactly("stretchc status stretch.yaml");
     }
 
@@ -97,8 +97,8 @@ final class StatusReaderTest {
         World world = World.healthy();
         world.stream("foo").unseen.addAll(List.of("c1", "c2"));
 
-        assertThat(world.killed("us_1").status().troubles())
-                .filteredOn(t -> t.reason() == ProblemKind.CONSUMER_UNAVAILABLE)
+        assertThat(world.killed("us_1").status().streamProblems())
+                .filteredOn(t -> t.kind() == ProblemKind.CONSUMER_UNAVAILABLE)
                 .singleElement()
                 .returns(List.of(new ServerName("us_1")), Problem::servers)
                 .returns(
@@ -112,8 +112,8 @@ final class StatusReaderTest {
         World world = World.healthy();
         world.stream("foo").consumerLed = false;
 
-        assertThat(world.status().troubles())
-                .filteredOn(t -> t.reason() == ProblemKind.CONSUMER_UNAVAILABLE)
+        assertThat(world.status().streamProblems())
+                .filteredOn(t -> t.kind() == ProblemKind.CONSUMER_UNAVAILABLE)
                 .singleElement()
                 .satisfies(t ->
                         assertThat(t.text()).startsWith("No server leads the consumer `dur`, so it delivers nothing"));
@@ -131,14 +131,14 @@ final class StatusReaderTest {
         assertThat(status.headline())
                 .startsWith("degraded: ")
                 .contains("1 stream is led by a copy that lacks messages which another copy has");
-        assertThat(status.troubles())
-                .extracting(Problem::reason, Problem::text)
+        assertThat(status.streamProblems())
+                .extracting(Problem::kind, Problem::text)
                 .startsWith(tuple(
                         ProblemKind.LEADER_BEHIND,
                         "`us_1` leads the stream with 0 messages up to sequence 0, but `emea_1` has 5 messages up to"
                                 + " sequence 5. This does not pass by itself: the leader never takes messages from a"
                                 + " follower."));
-        assertThat(status.next().get(0).text()).startsWith("Only `emea_1` has all messages of `foo`. Do not stop");
+        assertThat(status.nextSteps().get(0).text()).startsWith("Only `emea_1` has all messages of `foo`. Do not stop");
     }
 
     @Test
@@ -164,7 +164,7 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(streamProblemKinds(status)).contains(ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE);
-        assertThat(status.next().get(0).text()).startsWith("Copy the store of `emea_1` before you start it");
+        assertThat(status.nextSteps().get(0).text()).startsWith("Copy the store of `emea_1` before you start it");
     }
 
     /** Members that restarted empty never heard from the unreachable one; those of a new stream have. */
@@ -183,16 +183,16 @@ final class StatusReaderTest {
     @Test
     void streamThatLostMessagesSinceTheBaselineIsReported() {
         World world = World.healthy();
-        var before = world.look();
+        var before = world.snapshot();
         world.stream("foo").messages.replaceAll((server, last) -> last - 2);
 
-        ClusterStatus status = StatusReader.read(World.TOPOLOGY, world.look(), before, "stretch.yaml", List.of());
+        ClusterStatus status = StatusReader.read(World.TOPOLOGY, world.snapshot(), before, "stretch.yaml", List.of());
 
-        assertThat(status.troubles()).singleElement().satisfies(t -> {
-            assertThat(t.reason()).isEqualTo(ProblemKind.MESSAGES_LOST);
+        assertThat(status.streamProblems()).singleElement().satisfies(t -> {
+            assertThat(t.kind()).isEqualTo(ProblemKind.MESSAGES_LOST);
             assertThat(t.text()).startsWith("The stream ends at 3, but ended at 5 before");
         });
-        assertThat(status.next().get(0).text()).contains("Save the store of every server");
+        assertThat(status.nextSteps().get(0).text()).contains("Save the store of every server");
     }
 
     @Test
@@ -200,8 +200,8 @@ final class StatusReaderTest {
         World world = World.healthy().killed(US).leaderless();
         world.stream("foo").leader = null;
 
-        assertThat(world.status().troubles())
-                .extracting(Problem::reason)
+        assertThat(world.status().streamProblems())
+                .extracting(Problem::kind)
                 .contains(ProblemKind.NO_LEADER)
                 .doesNotContain(ProblemKind.CONSUMER_UNAVAILABLE);
     }
@@ -212,20 +212,20 @@ final class StatusReaderTest {
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertThat(status.headline()).isEqualTo("no meta quorum: 3 of 6 members answer, 4 are needed");
-        assertThat(status.sites().get(0).silent()).isTrue();
+        assertThat(status.sites().get(0).isUnreachable()).isTrue();
     }
 
     @Test
     void partitionedSiteIsReportedWithoutSuggestingAFailover() {
-        ClusterStatus status = World.healthy().cutOff(US).leaderless().status();
+        ClusterStatus status = World.healthy().partitioned(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertThat(status.headline())
                 .isEqualTo("no meta quorum: 3 of 6 members answer, 4 are needed; 3 more are alive but cut off from"
                         + " here");
         assertThat(commands(status)).isEmpty();
-        assertThat(status.sites().get(0).apart()).isTrue();
-        assertThat(status.servers()).filteredOn(ServerStatus::cutOff).hasSize(3);
+        assertThat(status.sites().get(0).isPartitioned()).isTrue();
+        assertThat(status.servers()).filteredOn(ServerStatus::isPartitioned).hasSize(3);
     }
 
     @Test
@@ -260,7 +260,7 @@ final class StatusReaderTest {
     void clusterWithARemovedSiteIsDegraded() {
         ClusterStatus status = World.healthy()
                 .killed(US)
-                .counting(3, "emea_1", "emea_2", "emea_3")
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
                 .status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
@@ -271,12 +271,12 @@ final class StatusReaderTest {
         World world = World.healthy()
                 .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
-                .counting(3, "emea_1", "emea_2", "emea_3");
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
         world.stream("foo").placement = List.of("dc:1");
         ClusterStatus status = withPlan(world);
 
         assertThat(streamProblemKinds(status)).contains(ProblemKind.CONFIG_DIFFERS);
-        assertThat(status.next()).noneMatch(n -> n.text().contains("nats stream edit"));
+        assertThat(status.nextSteps()).noneMatch(n -> n.text().contains("nats stream edit"));
     }
 
     @Test
@@ -306,7 +306,7 @@ final class StatusReaderTest {
         assertThat(status.state()).isEqualTo(ClusterState.RESTORING);
         assertThat(status.headline())
                 .isEqualTo("restoring: 3 of 6 servers answer, stopped: 1 of 1 streams, running as arbiter: `emea_4`");
-        assertThat(status.meta().live()).isEqualTo(4);
+        assertThat(status.meta().liveMembers()).isEqualTo(4);
     }
 
     @Test
@@ -329,9 +329,9 @@ final class StatusReaderTest {
             """));
         World world = World.healthy().killed(US).joined("emea_4").started("us_1");
         world.server("us_1").tags =
-                topology.backbone().reserves(Role.STAND_IN).get(0).tags();
+                topology.backbone().standbys(Role.STAND_IN).get(0).tags();
 
-        ClusterStatus status = StatusReader.read(topology, world.look(), null, "stretch.yaml", List.of());
+        ClusterStatus status = StatusReader.read(topology, world.snapshot(), null, "stretch.yaml", List.of());
 
         assertThat(status.state()).isEqualTo(ClusterState.RESTORING);
     }
@@ -339,10 +339,10 @@ final class StatusReaderTest {
     @Test
     void arbiterCountsAsAVoterWithoutALeaderOnlyOnOlderVersions() {
         World world = World.healthy().killed(US).leaderless().started("emea_4");
-        assertThat(world.status().meta().live()).isEqualTo(4);
+        assertThat(world.status().meta().liveMembers()).isEqualTo(4);
 
         world.server("emea_4").version = "2.12.15";
-        assertThat(world.status().meta().live()).isEqualTo(3);
+        assertThat(world.status().meta().liveMembers()).isEqualTo(3);
     }
 
     @Test
@@ -355,7 +355,7 @@ final class StatusReaderTest {
         assertThat(status.headline())
                 .isEqualTo(
                         "restoring: 6 of 6 servers answer, clients can write to all streams and read them, catching up: 1 of 1 streams");
-        assertThat(status.troubles().get(0).text()).isEqualTo("`us_1` is 4000 behind.");
+        assertThat(status.streamProblems().get(0).text()).isEqualTo("`us_1` is 4000 behind.");
     }
 
     /** The replica falls further behind with every message, so the cluster is not recovering. */
@@ -367,11 +367,11 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
-        assertThat(status.troubles().get(0).reason()).isEqualTo(ProblemKind.REPLICA_STORAGE_FULL);
-        assertThat(status.troubles().get(0).text())
+        assertThat(status.streamProblems().get(0).kind()).isEqualTo(ProblemKind.REPLICA_STORAGE_FULL);
+        assertThat(status.streamProblems().get(0).text())
                 .isEqualTo("`us_1` is 4000 behind. The storage of JetStream is at its limit there, so nothing more is"
                         + " stored.");
-        assertThat(status.next()).anyMatch(n -> n.text().contains("make room there, then restart it"));
+        assertThat(status.nextSteps()).anyMatch(n -> n.text().contains("make room there, then restart it"));
     }
 
     @Test
@@ -384,19 +384,19 @@ final class StatusReaderTest {
                         "degraded: 5 of 6 servers answer (not `us_1`), `emea_1` leads the meta group of 6, problems in"
                                 + " 1 of 1 streams");
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.REPLICA_UNREACHABLE);
-        assertThat(status.troubles().get(0).text())
+        assertThat(status.streamProblems().get(0).text())
                 .isEqualTo("`us_1` does not answer; 2 of 3 replicas are left, 0 more may fail.");
     }
 
     @Test
     void serverOutsideTheMetaGroupMeansDegradedState() {
         ClusterStatus out = World.healthy()
-                .counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2")
+                .withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2")
                 .status();
         assertThat(out.state()).isEqualTo(ClusterState.DEGRADED);
         assertThat(out.headline()).contains("not in the meta group: `us_3`");
 
-        World world = World.healthy().counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         world.server("us_3").jetstream = JetStream.DISABLED;
         assertThat(world.status().headline()).contains("without JetStream: `us_3`");
         world.stream("foo").members.remove("us_2");
@@ -412,11 +412,11 @@ final class StatusReaderTest {
         ClusterStatus status = withPlan(world);
 
         assertThat(streamProblemKinds(status)).contains(ProblemKind.NO_LEADER).doesNotContain(ProblemKind.CATCHING_UP);
-        assertThat(status.next())
+        assertThat(status.nextSteps())
                 .hasSize(2)
                 .last()
                 .satisfies(n -> assertThat(n.text()).containsSubsequence("look again then", "stretchc explain IV204"));
-        assertThat(withPlan(world.killed("us_1", "us_2")).next())
+        assertThat(withPlan(world.killed("us_1", "us_2")).nextSteps())
                 .as("too few replicas answer")
                 .noneMatch(n -> n.text().contains("nats stream rm"));
     }
@@ -437,8 +437,8 @@ final class StatusReaderTest {
         assertThat(status.headline())
                 .contains("without JetStream: `us_2`")
                 .doesNotContain("does not answer", "not in the meta group");
-        assertThat(status.troubles())
-                .extracting(Problem::reason, Problem::text)
+        assertThat(status.streamProblems())
+                .extracting(Problem::kind, Problem::text)
                 .contains(
                         tuple(
                                 ProblemKind.REPLICAS_INACCESSIBLE,
@@ -446,7 +446,7 @@ final class StatusReaderTest {
                         tuple(
                                 ProblemKind.REPLICA_UNREACHABLE,
                                 "`us_2` has its JetStream off; 2 of 3 replicas are left, 0 more may fail."));
-        assertThat(status.next()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
+        assertThat(status.nextSteps()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
     }
 
     /** As after a downgrade from 2.15.1 to 2.12.15. */
@@ -463,7 +463,7 @@ final class StatusReaderTest {
         assertThat(streamProblemKinds(status))
                 .contains(ProblemKind.NOT_SERVED)
                 .doesNotContain(ProblemKind.NO_REACHABLE_REPLICA);
-        assertThat(status.next()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
+        assertThat(status.nextSteps()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
     }
 
     @Test
@@ -497,8 +497,8 @@ final class StatusReaderTest {
         world.stream("foo").placement = List.of("dc:2");
         world.stream("foo").replicas = 1;
 
-        List<String> descriptions = world.status().troubles().stream()
-                .map(t -> t.stream() + ": " + t.reason().title() + ": " + t.text())
+        List<String> descriptions = world.status().streamProblems().stream()
+                .map(t -> t.stream() + ": " + t.kind().title() + ": " + t.text())
                 .toList();
 
         assertThat(descriptions)
@@ -522,8 +522,8 @@ final class StatusReaderTest {
     void declaredStreamIsMissingOnlyIfAllServersRespond() {
         World world = World.healthy().with("foo", new World.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
-        assertThat(world.status().troubles())
-                .anyMatch(t -> t.reason() == ProblemKind.STREAM_MISSING
+        assertThat(world.status().streamProblems())
+                .anyMatch(t -> t.kind() == ProblemKind.STREAM_MISSING
                         && t.text().equals("The stream is declared, but does not exist."));
         assertThat(world.status().undeclaredStreams()).isEqualTo(1);
 
@@ -533,16 +533,17 @@ final class StatusReaderTest {
     /** The server's reply was late, or broke the connection. */
     @Test
     void partiallyObservedServerMeansUnclearState() {
-        ClusterStatus some = World.healthy().mute("emea_1").claimedBy("emea_2").status();
+        ClusterStatus some =
+                World.healthy().withoutJszReply("emea_1").claimedBy("emea_2").status();
         ClusterStatus all = World.healthy()
-                .mute("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3")
+                .withoutJszReply("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3")
                 .claimedBy("emea_2")
                 .status();
 
         for (ClusterStatus status : List.of(some, all)) {
             assertThat(status.state()).isEqualTo(ClusterState.UNCLEAR);
             assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.PARTIALLY_OBSERVED);
-            assertThat(status.next())
+            assertThat(status.nextSteps())
                     .singleElement()
                     .satisfies(n -> assertThat(n.text()).contains("`emea_1`", "Change nothing", "near the servers"))
                     .satisfies(n -> assertThat(n.command()).isEqualTo("stretchc status stretch.yaml"));
@@ -557,22 +558,23 @@ final class StatusReaderTest {
         World world = World.healthy().with("foo", new World.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
 
-        assertThat(streamProblemKinds(world.mute("us_3").status())).containsExactly(ProblemKind.PARTIALLY_OBSERVED);
+        assertThat(streamProblemKinds(world.withoutJszReply("us_3").status()))
+                .containsExactly(ProblemKind.PARTIALLY_OBSERVED);
     }
 
     /** Behind a busy link, replies to us are late while Raft heartbeats still arrive. */
     @Test
     void serverWithRecentHeartbeatIsNeitherUnreachableNorPartitioned() {
         for (World world :
-                List.of(World.healthy().killed("us_3"), World.healthy().cutOff("us_3"))) {
+                List.of(World.healthy().killed("us_3"), World.healthy().partitioned("us_3"))) {
             ClusterStatus status = world.lastHeartbeat(Duration.ofSeconds(1)).status();
 
             assertThat(status.state()).isEqualTo(ClusterState.UNCLEAR);
             assertThat(status.servers())
-                    .filteredOn(ServerStatus::unheard)
+                    .filteredOn(ServerStatus::isPartiallyObserved)
                     .singleElement()
-                    .returns(false, ServerStatus::cutOff);
-            assertThat(status.next()).noneMatch(n -> n.text().contains("Start"));
+                    .returns(false, ServerStatus::isPartitioned);
+            assertThat(status.nextSteps()).noneMatch(n -> n.text().contains("Start"));
         }
     }
 
@@ -605,7 +607,7 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().with("near", stream).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(status.troubles())
+        assertThat(status.streamProblems())
                 .singleElement()
                 .satisfies(t -> assertThat(t.text())
                         .contains(
@@ -630,7 +632,7 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ON_TEMPORARY_TAGS);
-        assertThat(status.troubles().get(0).text())
+        assertThat(status.streamProblems().get(0).text())
                 .contains("`us_3` has a replica, but the topology does not give it all of the tags `ha:1`");
     }
 
@@ -641,12 +643,16 @@ final class StatusReaderTest {
         away.placement = List.of("dc:1");
         world.with("foo", away);
         var status = StatusReader.read(
-                io.stretchc.recovery.plan.SilentServer.TOPOLOGY, world.look(), null, "stretch.yaml", List.of());
+                io.stretchc.recovery.plan.UnreachableServerFixtures.TOPOLOGY,
+                world.snapshot(),
+                null,
+                "stretch.yaml",
+                List.of());
 
         assertThat(streamProblemKinds(status))
                 .contains(ProblemKind.ON_FALLBACK)
                 .doesNotContain(ProblemKind.CONFIG_DIFFERS);
-        assertThat(status.troubles().get(0).text()).contains("the fallback `us` of its placement");
+        assertThat(status.streamProblems().get(0).text()).contains("the fallback `us` of its placement");
     }
 
     @Test
@@ -671,7 +677,7 @@ final class StatusReaderTest {
 
     @Test
     void displayedArgumentsAreQuotedForTheShell() {
-        assertThat(ShownWord.of("a/b-1.yaml")).isEqualTo("a/b-1.yaml");
-        assertThat(ShownWord.of("my file's.yaml")).isEqualTo("'my file'\\''s.yaml'");
+        assertThat(DisplayedArgument.quote("a/b-1.yaml")).isEqualTo("a/b-1.yaml");
+        assertThat(DisplayedArgument.quote("my file's.yaml")).isEqualTo("'my file'\\''s.yaml'");
     }
 }

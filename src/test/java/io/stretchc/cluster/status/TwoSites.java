@@ -111,9 +111,9 @@ final class TwoSites {
 
     /** A stream {@code APP/ORDERS} whose first replica claims to be its leader. */
     TwoSites orders(String... replicas) {
-        List<StreamState.Copy> copies = Stream.of(replicas)
+        List<StreamState.Replica> copies = Stream.of(replicas)
                 .filter(r -> processes.stream().anyMatch(p -> p.name().equals(r)))
-                .map(r -> new StreamState.Copy(new ServerName(r), 5, 50, 1, 5))
+                .map(r -> new StreamState.Replica(new ServerName(r), 5, 50, 1, 5))
                 .toList();
         var config = new StreamConfig(replicas.length, null, List.of(), List.of("orders"), "file", "limits", "{}");
         var now = new StreamState.Now(new ServerName(replicas[0]), copies);

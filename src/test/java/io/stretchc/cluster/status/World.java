@@ -43,7 +43,7 @@ public final class World {
     private String cluster = "STRETCH";
     private int size = 6;
     private boolean rescue;
-    private final List<String> cutOff = new ArrayList<>();
+    private final List<String> partitioned = new ArrayList<>();
     private final List<String> empty = new ArrayList<>();
     private int needed;
 
@@ -176,7 +176,7 @@ public final class World {
     /** Starts a server without making it a member. */
     public World started(String name) {
         ClusterModel cluster = TOPOLOGY.backbone();
-        List<String> tags = cluster.reserves().stream()
+        List<String> tags = cluster.standbys().stream()
                 .filter(r -> r.name().text().equals(name))
                 .map(ServerModel::tags)
                 .findFirst()
@@ -186,9 +186,9 @@ public final class World {
     }
 
     /** Partitions servers from the cluster; they still accept connections. */
-    public World cutOff(String... names) {
+    public World partitioned(String... names) {
         killed(names);
-        cutOff.addAll(List.of(names));
+        partitioned.addAll(List.of(names));
         return this;
     }
 
@@ -206,7 +206,7 @@ public final class World {
     }
 
     /** Makes servers respond to the ping, but not to JSZ. */
-    public World mute(String... names) {
+    public World withoutJszReply(String... names) {
         for (String name : names) {
             Server server = server(name);
             killed(name);
@@ -235,7 +235,7 @@ public final class World {
     }
 
     /** Sets the size and the members of the meta group. */
-    public World counting(int count, String... names) {
+    public World withMetaMembers(int count, String... names) {
         members.clear();
         members.addAll(List.of(names));
         size = count;
@@ -265,7 +265,7 @@ public final class World {
         return this;
     }
 
-    public ClusterSnapshot look() {
+    public ClusterSnapshot snapshot() {
         var states = new ArrayList<ServerState>();
         servers.forEach((name, s) -> states.add(state(name, s)));
         var all = new ArrayList<StreamState>();
@@ -279,7 +279,7 @@ public final class World {
                                 member(m, new Member.Now(!offline.contains(m), offline.contains(m), 0, lastHeartbeat)))
                         .toList(),
                 now);
-        cutOff.forEach(n -> states.add(greeted(n)));
+        partitioned.forEach(n -> states.add(greeted(n)));
         return new ClusterSnapshot(cluster, "hub", states, meta, all, gaps);
     }
 
@@ -342,8 +342,8 @@ public final class World {
                 + "\",\"subjects\":["
                 + String.join(",", s.subjects.stream().map(t -> "\"" + t + "\"").toList()) + "]}";
         var config = new StreamConfig(s.replicas, null, s.placement, s.subjects, s.storage, "limits", json);
-        var copies = new ArrayList<StreamState.Copy>();
-        s.messages.forEach((server, n) -> copies.add(new StreamState.Copy(
+        var copies = new ArrayList<StreamState.Replica>();
+        s.messages.forEach((server, n) -> copies.add(new StreamState.Replica(
                 new ServerName(server),
                 n - s.first + 1,
                 n * 10,
@@ -373,11 +373,11 @@ public final class World {
     }
 
     public Census census() {
-        return Census.of(look(), Census.Roll.of(TOPOLOGY));
+        return Census.of(snapshot(), Census.ExpectedServers.of(TOPOLOGY));
     }
 
     public ClusterStatus status() {
-        return StatusReader.read(TOPOLOGY, look(), null, "stretch.yaml", List.of());
+        return StatusReader.read(TOPOLOGY, snapshot(), null, "stretch.yaml", List.of());
     }
 
     private static Member.Now replicationState(Stream stream, String member) {

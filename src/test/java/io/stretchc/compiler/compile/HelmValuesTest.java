@@ -10,7 +10,7 @@ import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.HelmChart;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.importer.TopologyImport;
+import io.stretchc.importer.TopologyImporter;
 import io.stretchc.language.schema.JsonView;
 import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.language.topology.ServerVersion;
@@ -84,7 +84,7 @@ class HelmValuesTest {
             pods.addAll(pods(file.text(), ""));
         }
 
-        assertThat(values.impossible()).isEmpty();
+        assertThat(values.obstacles()).isEmpty();
         assertThat(new ConfComparison(compiler, Resources.reloads(), variable -> null).servers(pods, topology))
                 .hasSameSizeAs(topology.backbone().servers())
                 .allSatisfy(s -> assertThat(s.settings())
@@ -100,7 +100,7 @@ class HelmValuesTest {
         HelmValues.Values values = values(text);
 
         assertThat(values.files()).isEmpty();
-        assertThat(values.impossible())
+        assertThat(values.obstacles())
                 .singleElement()
                 .asString()
                 .contains("`port`", "`cluster.port`", "`jetstream.store_dir`");
@@ -136,12 +136,12 @@ class HelmValuesTest {
         List<ServerConf> before = pods(values, "shop-nats");
         ServerVersion version = ServerVersion.parse("2.12.15").orElseThrow();
 
-        String text = TopologyImport.of(before, version, List.of()).text();
+        String text = TopologyImporter.importCluster(before, version, List.of()).text();
 
         ResolvedTopology topology = Topologies.resolve(text);
         var compiler = new ConfigCompiler(Topologies.templates());
         HelmValues.Values made = HelmValues.of(topology.backbone(), compiler);
-        assertThat(made.impossible()).isEmpty();
+        assertThat(made.obstacles()).isEmpty();
         assertThat(pods(made.files().get(0).text(), "")).hasSize(3);
         assertThat(new ConfComparison(compiler, Resources.reloads(), variable -> null)
                         .servers(pods(made.files().get(0).text(), ""), topology))

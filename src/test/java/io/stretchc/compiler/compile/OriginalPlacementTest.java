@@ -15,9 +15,9 @@ class OriginalPlacementTest {
         String moved = moveByPlan(STREAM, List.of("dc:2"));
         String movedAgain = moveByPlan(moved, List.of("dc:3"));
 
-        assertThat(StreamHome.of(STREAM)).isEmpty();
-        assertThat(StreamHome.of(moved)).contains(List.of("ha:1"));
-        assertThat(StreamHome.of(movedAgain)).contains(List.of("ha:1"));
+        assertThat(OriginalPlacement.originalTags(STREAM)).isEmpty();
+        assertThat(OriginalPlacement.originalTags(moved)).contains(List.of("ha:1"));
+        assertThat(OriginalPlacement.originalTags(movedAgain)).contains(List.of("ha:1"));
         assertThat(moveByPlan(movedAgain, List.of("HA:1")))
                 .isEqualTo("{\"name\":\"s\",\"placement\":{\"tags\":[\"HA:1\"]},\"metadata\":{\"team\":\"a=b\"}}");
     }
@@ -26,7 +26,7 @@ class OriginalPlacementTest {
     void absentPlacementIsRecordedAsAnEmptyTagList() {
         String moved = moveByPlan("{\"name\":\"s\"}", List.of("dc:2"));
 
-        assertThat(StreamHome.of(moved)).contains(List.of());
+        assertThat(OriginalPlacement.originalTags(moved)).contains(List.of());
         assertThat(moveByPlan(moved, List.of())).isEqualTo("{\"name\":\"s\"}");
     }
 
@@ -36,8 +36,8 @@ class OriginalPlacementTest {
         String moved = moveByPlan(STREAM, List.of("dc:2"));
         String edited = moveManually(moved, List.of("dc:3"));
 
-        assertThat(StreamHome.of(edited)).isEmpty();
-        assertThat(StreamHome.metadata(edited, List.of("dc:4"), 0))
+        assertThat(OriginalPlacement.originalTags(edited)).isEmpty();
+        assertThat(OriginalPlacement.metadataAfterChange(edited, List.of("dc:4"), 0))
                 .isEqualTo(Map.of("team", "a=b", "stretchc.former_tags", "dc:3", "stretchc.given_tags", "dc:4"));
     }
 
@@ -47,9 +47,9 @@ class OriginalPlacementTest {
         String one = scaleByPlan(two, 1);
         String scaledManually = scaleManually(one, 2);
 
-        assertThat(StreamHome.replicas(two)).contains(3);
-        assertThat(StreamHome.replicas(one)).contains(3);
-        assertThat(StreamHome.replicas(scaledManually)).isEmpty();
+        assertThat(OriginalPlacement.originalReplicas(two)).contains(3);
+        assertThat(OriginalPlacement.originalReplicas(one)).contains(3);
+        assertThat(OriginalPlacement.originalReplicas(scaledManually)).isEmpty();
         assertThat(scaleByPlan(one, 3)).isEqualTo("{\"name\":\"s\",\"num_replicas\":3}");
     }
 
@@ -58,23 +58,23 @@ class OriginalPlacementTest {
         String two = scaleByPlan("{\"name\":\"s\",\"num_replicas\":3}", 2);
         String moved = moveByPlan(two, List.of("dc:2"));
 
-        assertThat(StreamHome.replicas(moved)).contains(3);
-        assertThat(StreamHome.of(scaleByPlan(moved, 1))).contains(List.of());
+        assertThat(OriginalPlacement.originalReplicas(moved)).contains(3);
+        assertThat(OriginalPlacement.originalTags(scaleByPlan(moved, 1))).contains(List.of());
     }
 
     private static String moveByPlan(String config, List<String> tags) {
-        return StreamRequest.placed(config, tags, /* recordOriginal= */ true);
+        return StreamRequest.withPlacement(config, tags, /* recordOriginal= */ true);
     }
 
     private static String moveManually(String config, List<String> tags) {
-        return StreamRequest.placed(config, tags, /* recordOriginal= */ false);
+        return StreamRequest.withPlacement(config, tags, /* recordOriginal= */ false);
     }
 
     private static String scaleByPlan(String config, int replicas) {
-        return StreamRequest.scaled(config, replicas, /* recordOriginal= */ true);
+        return StreamRequest.withReplicas(config, replicas, /* recordOriginal= */ true);
     }
 
     private static String scaleManually(String config, int replicas) {
-        return StreamRequest.scaled(config, replicas, /* recordOriginal= */ false);
+        return StreamRequest.withReplicas(config, replicas, /* recordOriginal= */ false);
     }
 }

@@ -44,9 +44,9 @@ class SettingChangesTest {
         SettingChange change =
                 between("max_payload: 1048576", "max_payload: 1500").get(0);
 
-        assertThat(change.written(change.before())).isEqualTo("1MB");
-        assertThat(change.written(change.after())).isEqualTo("1500");
-        assertThat(between("max_age: 1", "max_age: 2").get(0).written("172800000000000"))
+        assertThat(change.formatValue(change.before())).isEqualTo("1MB");
+        assertThat(change.formatValue(change.after())).isEqualTo("1500");
+        assertThat(between("max_age: 1", "max_age: 2").get(0).formatValue("172800000000000"))
                 .isEqualTo("2d");
     }
 

@@ -96,6 +96,6 @@ class StreamRequestTest {
                 .map(StreamRequest::apiName)
                 .forEach(expected::add);
         expected.add("num_replicas");
-        assertThat(JsonText.tree(request).fieldNames()).toIterable().containsExactlyElementsOf(expected);
+        assertThat(JsonText.parseOrMissing(request).fieldNames()).toIterable().containsExactlyElementsOf(expected);
     }
 }

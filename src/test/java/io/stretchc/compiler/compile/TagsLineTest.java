@@ -13,7 +13,7 @@ class TagsLineTest {
 
     @Test
     void replacingTheTagsChangesOnlyOneLine() {
-        String changed = TagsLine.changed(COMPILED, List.of("unique:us_3", "dc:1", "ha:2", "ha:1"))
+        String changed = TagsLine.withTags(COMPILED, List.of("unique:us_3", "dc:1", "ha:2", "ha:1"))
                 .orElseThrow();
 
         List<String> before = COMPILED.lines().toList();
@@ -30,14 +30,14 @@ class TagsLineTest {
                 .findFirst()
                 .orElseThrow()
                 .tags();
-        String changed = TagsLine.changed(COMPILED, List.of("x")).orElseThrow();
+        String changed = TagsLine.withTags(COMPILED, List.of("x")).orElseThrow();
 
-        assertThat(TagsLine.changed(changed, own)).contains(COMPILED);
+        assertThat(TagsLine.withTags(changed, own)).contains(COMPILED);
     }
 
     @Test
     void configurationSyntaxInATagIsEscaped() {
-        String changed = TagsLine.changed(COMPILED, List.of("a\"]\ninclude \"/etc/passwd\"", "$HOME"))
+        String changed = TagsLine.withTags(COMPILED, List.of("a\"]\ninclude \"/etc/passwd\"", "$HOME"))
                 .orElseThrow();
 
         assertThat(changed.lines().toList()).hasSize((int) COMPILED.lines().count());
@@ -46,12 +46,12 @@ class TagsLineTest {
 
     @Test
     void configurationWithoutTagsGetsATagsLine() {
-        assertThat(TagsLine.changed("server_name: \"a\"\nlisten: x\n", List.of("t")))
+        assertThat(TagsLine.withTags("server_name: \"a\"\nlisten: x\n", List.of("t")))
                 .contains("server_name: \"a\"\nserver_tags: [\"t\"]\nlisten: x\n");
     }
 
     @Test
     void configurationWithoutAServerNameIsNotEdited() {
-        assertThat(TagsLine.changed("port: 4222\n", List.of("t"))).isEmpty();
+        assertThat(TagsLine.withTags("port: 4222\n", List.of("t"))).isEmpty();
     }
 }

@@ -50,6 +50,6 @@ class ConfNormalizerTest {
     }
 
     private static ConfBlock normalized(String text) throws ConfException {
-        return ConfMeaning.of(ConfReader.plain().read("nats.conf", text.replace(", ", "\n")));
+        return ConfNormalizer.normalize(ConfReader.standalone().read("nats.conf", text.replace(", ", "\n")));
     }
 }

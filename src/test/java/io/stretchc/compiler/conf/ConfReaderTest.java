@@ -67,7 +67,7 @@ class ConfReaderTest {
         ConfBlock block = read("x: " + list + "\ny: " + list + "\nz: [ 'a' ]\nport: 1");
 
         assertThat(block).containsEntry("y", List.of("a", "b")).containsEntry("z", List.of("a"));
-        assertThat(block.place("port")).hasToString("etc/nats.conf:10");
+        assertThat(block.location("port")).hasToString("etc/nats.conf:10");
     }
 
     @Test
@@ -75,7 +75,7 @@ class ConfReaderTest {
         ConfBlock block = read("WORKER: { publish: x }\nusers: [ { user: w, permissions: $WORKER } ]");
 
         assertThat(block.get("users")).hasToString("[{permissions={publish=x}, user=w}]");
-        assertThat(read("port: $PORT").place("port"))
+        assertThat(read("port: $PORT").location("port"))
                 .hasToString("etc/nats.conf:1")
                 .satisfies(p -> assertThat(p.variable()).isEqualTo("PORT"));
     }
@@ -84,7 +84,7 @@ class ConfReaderTest {
     void includedSettingsKeepTheirFileAndLine() throws ConfException {
         ConfBlock block = read("port: 1\n\ninclude accounts.conf\ncluster { include \"none.conf\" }");
 
-        assertThat(block.find("accounts.APP.users.a.password")).hasToString("etc/accounts.conf:1");
+        assertThat(block.findLocation("accounts.APP.users.a.password")).hasToString("etc/accounts.conf:1");
         assertThat(block.block("cluster")).containsEntry("include", "none.conf");
     }
 
@@ -123,7 +123,7 @@ class ConfReaderTest {
         ConfBlock block = reader.read("etc/nats.conf", "port: 1\npassword: $PW\nuser: u");
 
         assertThat(block).containsEntry("user", "u");
-        assertThat(reader.broken())
+        assertThat(reader.unreadableVariables())
                 .hasSize(broken ? 1 : 0)
                 .allSatisfy(text -> assertThat(text)
                         .startsWith(

@@ -17,10 +17,10 @@ class AppendOnlyFileTest {
     void openFileIsLockedAndReadableOnlyByItsOwner() throws IOException {
         Path file = directory.resolve("journal");
 
-        try (AppendOnly first = AppendOnly.open(file).orElseThrow()) {
+        try (AppendOnlyFile first = AppendOnlyFile.open(file).orElseThrow()) {
             first.appendAndSync("a line\n");
 
-            assertThat(AppendOnly.open(file)).isEmpty();
+            assertThat(AppendOnlyFile.open(file)).isEmpty();
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
         }

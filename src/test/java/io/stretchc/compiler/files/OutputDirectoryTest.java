@@ -3,7 +3,7 @@ package io.stretchc.compiler.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stretchc.compiler.files.Change.Kind;
+import io.stretchc.compiler.files.FileChange.Kind;
 import io.stretchc.language.diag.Code;
 import io.stretchc.platform.hash.Sha256;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class OutputDirectoryTest {
         compile("a", "1\n", "b", "1\n", "c/d", "1\n");
 
         assertThat(changes("a", "1\n", "b", "2\n", "e", "1\n"))
-                .extracting(Change::path, Change::kind)
+                .extracting(FileChange::path, FileChange::kind)
                 .containsExactly(
                         tuple("b", Kind.CHANGE),
                         tuple("e", Kind.ADD),
@@ -84,7 +84,9 @@ class OutputDirectoryTest {
         compile("a", "1\n", "b", "1\n");
         Files.writeString(root.resolve("b"), "by hand\n");
 
-        assertThat(changes("a", "1\n")).extracting(Change::path, Change::kind).contains(tuple("b", Kind.KEEP));
+        assertThat(changes("a", "1\n"))
+                .extracting(FileChange::path, FileChange::kind)
+                .contains(tuple("b", Kind.KEEP));
         compile("a", "1\n");
         assertThat(readTree()).containsEntry("b", "by hand\n");
     }
@@ -187,7 +189,7 @@ class OutputDirectoryTest {
                 root.resolve("manifest.json"), "{\"topology\":\"t.yaml\",\"files\":{\"manifest.json\":\"0\"}}");
 
         assertThat(changes("a", "1\n"))
-                .extracting(Change::path, Change::kind)
+                .extracting(FileChange::path, FileChange::kind)
                 .containsExactly(tuple("a", Kind.ADD), tuple("manifest.json", Kind.CHANGE));
     }
 
@@ -198,7 +200,7 @@ class OutputDirectoryTest {
         assertThatThrownBy(() -> new OutputDirectory(root, "other.yaml").findChanges(files("b", "1\n")))
                 .isInstanceOfSatisfying(OutputException.class, e -> {
                     assertThat(e.code()).isEqualTo(Code.FS102);
-                    assertThat(e.fix()).contains("--out");
+                    assertThat(e.remedy()).contains("--out");
                 })
                 .hasMessageContaining("t.yaml")
                 .hasMessageContaining("other.yaml");
@@ -229,7 +231,7 @@ class OutputDirectoryTest {
     @Test
     void aFailureHalfWayLeavesNeitherNewNorTemporaryFiles() throws Exception {
         compile("a", "1\n", "z/z", "1\n");
-        List<Change> changes = changes("a", "2\n", "b", "2\n", "z/z", "2\n");
+        List<FileChange> changes = changes("a", "2\n", "b", "2\n", "z/z", "2\n");
         Files.delete(root.resolve("z/z"));
         Files.createDirectories(root.resolve("z/z/in-the-way"));
         SortedMap<String, String> before = readTree();
@@ -286,7 +288,7 @@ class OutputDirectoryTest {
 
         assertThatThrownBy(() -> compile("servers/us_1.conf", "1\n"))
                 .isInstanceOfSatisfying(
-                        OutputException.class, e -> assertThat(e.fix()).contains("--out"))
+                        OutputException.class, e -> assertThat(e.remedy()).contains("--out"))
                 .hasMessageContaining("symbolic link");
         assertThat(elsewhere).isEmptyDirectory();
     }
@@ -298,7 +300,7 @@ class OutputDirectoryTest {
         Files.createSymbolicLink(root.resolve("servers"), elsewhere.resolve("servers"));
 
         assertThatThrownBy(() -> new OutputDirectory(root, "t.yaml")
-                        .apply(List.of(new Change("servers/us_1.conf", Kind.REMOVE, "1\n", ""))))
+                        .apply(List.of(new FileChange("servers/us_1.conf", Kind.REMOVE, "1\n", ""))))
                 .isInstanceOf(OutputException.class);
         compile("a", "1\n");
 
@@ -358,7 +360,7 @@ class OutputDirectoryTest {
         new OutputDirectory(root, "t.yaml").apply(changes(files));
     }
 
-    private List<Change> changes(String... files) throws OutputException {
+    private List<FileChange> changes(String... files) throws OutputException {
         return new OutputDirectory(root, "t.yaml").findChanges(files(files));
     }
 

@@ -13,7 +13,7 @@ class FailureScopeTest {
 
     @Test
     void storedNameIsSortedAndHasNoDuplicates() {
-        assertThat(FailureScope.named(List.of("us_2, emea_1", "us_2", "us_1")))
+        assertThat(FailureScope.encode(List.of("us_2, emea_1", "us_2", "us_1")))
                 .isEqualTo(new SiteName("emea_1,us_1,us_2"));
     }
 
@@ -37,15 +37,15 @@ class FailureScopeTest {
     @Test
     void regroupingTwiceChangesNothing() {
         var stored = new SiteName("emea_1,us_1");
-        ResolvedTopology regrouped = FailureScope.in(TOPOLOGY, stored);
+        ResolvedTopology regrouped = FailureScope.regroupIfKnown(TOPOLOGY, stored);
 
-        assertThat(FailureScope.in(regrouped, stored)).isSameAs(regrouped);
+        assertThat(FailureScope.regroupIfKnown(regrouped, stored)).isSameAs(regrouped);
     }
 
     @Test
     void regroupingMovesOnlyTheNamedServersAndTheirReplacements() {
         SiteName lost = new SiteName("emea_1,us_1");
-        ResolvedTopology regrouped = FailureScope.in(TOPOLOGY, lost);
+        ResolvedTopology regrouped = FailureScope.regroupIfKnown(TOPOLOGY, lost);
 
         assertThat(siteOf(regrouped, "emea_1")).isEqualTo(lost);
         assertThat(siteOf(regrouped, "us_1")).isEqualTo(lost);
@@ -67,7 +67,7 @@ class FailureScopeTest {
     @Test
     void regroupingMovesANamedSiteWithItsStandbys() {
         SiteName lost = new SiteName("emea_1,us");
-        ResolvedTopology regrouped = FailureScope.in(TOPOLOGY, lost);
+        ResolvedTopology regrouped = FailureScope.regroupIfKnown(TOPOLOGY, lost);
 
         assertThat(siteOf(regrouped, "us_4")).isEqualTo(lost);
         assertThat(siteOf(regrouped, "us_3")).isEqualTo(lost);
@@ -80,8 +80,9 @@ class FailureScopeTest {
 
     @Test
     void declaredSiteOrUnknownMemberLeavesTheTopologyUnchanged() {
-        assertThat(FailureScope.in(TOPOLOGY, new SiteName("us"))).isSameAs(TOPOLOGY);
-        assertThat(FailureScope.in(TOPOLOGY, new SiteName("us_1,us_9"))).isSameAs(TOPOLOGY);
+        assertThat(FailureScope.regroupIfKnown(TOPOLOGY, new SiteName("us"))).isSameAs(TOPOLOGY);
+        assertThat(FailureScope.regroupIfKnown(TOPOLOGY, new SiteName("us_1,us_9")))
+                .isSameAs(TOPOLOGY);
         assertThat(FailureScope.of(TOPOLOGY, new SiteName("us_1,us_9,mars")).findUnknownMembers(TOPOLOGY))
                 .containsExactly("mars", "us_9");
     }
@@ -91,7 +92,8 @@ class FailureScopeTest {
         SiteName lost = new SiteName("emea_1,emea_4");
 
         assertThat(FailureScope.of(TOPOLOGY, lost).findUnknownMembers(TOPOLOGY)).isEmpty();
-        assertThat(siteOf(FailureScope.in(TOPOLOGY, lost), "emea_4")).isEqualTo(lost);
+        assertThat(siteOf(FailureScope.regroupIfKnown(TOPOLOGY, lost), "emea_4"))
+                .isEqualTo(lost);
     }
 
     private static @Nullable SiteName siteOf(ResolvedTopology topology, String name) {

@@ -47,12 +47,12 @@ class ResolverTest {
     void extraBlocksAreMergedAndExtraValuesReplaced() {
         assertThat(server(LEVELS, "c").extra())
                 .isEqualTo(new Setting.Block(List.of(
-                        new Setting.Named("debug", new Setting.Literal("true")),
-                        new Setting.Named(
+                        new Setting.Entry("debug", new Setting.Literal("true")),
+                        new Setting.Entry(
                                 "jetstream",
                                 new Setting.Block(List.of(
-                                        new Setting.Named("strict", new Setting.Literal("true")),
-                                        new Setting.Named("extended", new Setting.Text("x"))))))));
+                                        new Setting.Entry("strict", new Setting.Literal("true")),
+                                        new Setting.Entry("extended", new Setting.Text("x"))))))));
     }
 
     @Test
@@ -62,7 +62,7 @@ class ResolverTest {
         assertThat(resolved.host()).isEqualTo("127.0.0.1");
         assertThat(resolved.listen()).isEqualTo("0.0.0.0");
         assertThat(resolved.storeDir()).isEqualTo("./n");
-        assertThat(resolved.ports()).isEqualTo(Ports.USUAL);
+        assertThat(resolved.ports()).isEqualTo(Ports.DEFAULT);
         assertThat(resolved.votes()).isTrue();
         assertThat(resolved.syncInterval()).isNull();
     }
@@ -111,7 +111,7 @@ class ResolverTest {
 
         assertThat(server(yaml, "z").tags()).containsExactly("unique:z", "t:own", "!jetstream");
         assertThat(server(yaml, "z").host()).isEqualTo("top.example");
-        ServerModel standIn = cluster(yaml).reserves(Role.STAND_IN).get(0);
+        ServerModel standIn = cluster(yaml).standbys(Role.STAND_IN).get(0);
         assertThat(standIn.tags()).containsExactly("unique:a", "!jetstream");
         assertThat(standIn.storeDir()).isEqualTo("./a-stand-in");
     }
@@ -123,7 +123,7 @@ class ResolverTest {
         ClusterModel cluster = cluster(yaml);
 
         assertThat(cluster.servers()).extracting(ServerModel::name).containsExactly(names("us_1", "us_2.1"));
-        assertThat(cluster.reserves(Role.REPLACEMENT))
+        assertThat(cluster.standbys(Role.REPLACEMENT))
                 .extracting(ServerModel::name)
                 .containsExactly(names("us_1.1", "us_1.2", "us_2.2", "us_2.3"));
     }
@@ -134,7 +134,7 @@ class ResolverTest {
         String yaml = "sites: [{ name: s, servers: [{ name: us_1, generation: 2 }, { name: us_2 }] },"
                 + " { name: t, stand_ins: [{ for: us_1 }, { for: us_2 }] }]\n";
 
-        assertThat(cluster(yaml).reserves(Role.STAND_IN))
+        assertThat(cluster(yaml).standbys(Role.STAND_IN))
                 .extracting(ServerModel::name)
                 .containsExactly(names("us_1.2", "us_2"));
     }
@@ -144,13 +144,14 @@ class ResolverTest {
         String yaml =
                 "sites: [{ name: s, dc: 1, replacements: 1, servers: [{ name: us_1, ports: { client: 4000 }, tags: [x]"
                         + " }] }]\n";
-        ServerModel replacement = cluster(yaml).reserves(Role.REPLACEMENT).get(0);
+        ServerModel replacement = cluster(yaml).standbys(Role.REPLACEMENT).get(0);
 
-        assertThat(replacement.route()).isEqualTo(cluster(yaml).servers().get(0).route());
+        assertThat(replacement.routeAddress())
+                .isEqualTo(cluster(yaml).servers().get(0).routeAddress());
         assertThat(replacement.ports().client()).isEqualTo(4000);
         assertThat(replacement.storeDir()).isEqualTo("./us_1.1");
         assertThat(replacement.tags()).containsExactly("unique:us_1.1", "dc:1", "x");
-        assertThat(replacement.file()).isEqualTo("replacements/us_1.1.conf");
+        assertThat(replacement.configPath()).isEqualTo("replacements/us_1.1.conf");
     }
 
     @Test
@@ -158,8 +159,9 @@ class ResolverTest {
         ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
 
         assertThat(cluster.routes())
-                .containsExactlyElementsOf(
-                        cluster.servers().stream().map(ServerModel::route).toList());
+                .containsExactlyElementsOf(cluster.servers().stream()
+                        .map(ServerModel::routeAddress)
+                        .toList());
         assertThat(cluster.routes()).hasSize(6);
         assertThat(cluster.routes()).extracting(HostPort::port).doesNotContain(4246, 4247);
     }

@@ -138,13 +138,13 @@ class StandbyFactoryTest {
         return Topologies.STRETCH.replaceAll("(?m)^    arbiters:\n.*\n", "");
     }
 
-    private static ReserveFactory factory(String yaml, String name) {
+    private static StandbyFactory factory(String yaml, String name) {
         ResolvedTopology topology = Topologies.resolve(yaml);
         Site site = topology.source().sites().stream()
                 .filter(s -> s.name().text().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new ReserveFactory(topology.backbone(), site);
+        return new StandbyFactory(topology.backbone(), site);
     }
 
     private static List<String> names(List<ServerModel> servers) {

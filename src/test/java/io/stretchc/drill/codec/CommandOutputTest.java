@@ -25,7 +25,7 @@ class CommandOutputTest {
         var none = new AuditOutput.Messages(0, List.of());
         assertThat(facts)
                 .isEqualTo(new AuditOutput(
-                        AuditReport.Verdict.BROKEN,
+                        AuditReport.Verdict.VIOLATED,
                         List.of(new AuditOutput.Stream(
                                 "A",
                                 new AuditOutput.Lost(

@@ -30,8 +30,9 @@ class RandomDrillTest {
     @Test
     void atLeastHalfOfTheVotersSurvive() {
         assertThat(DRILLS).allSatisfy(drill -> {
-            List<ServerModel> voters =
-                    FailureScope.in(TOPOLOGY, drill.lostScope()).backbone().voters();
+            List<ServerModel> voters = FailureScope.regroupIfKnown(TOPOLOGY, drill.lostScope())
+                    .backbone()
+                    .voters();
             long lost = voters.stream()
                     .filter(v -> drill.lostScope().equals(v.site()))
                     .count();
@@ -42,7 +43,7 @@ class RandomDrillTest {
     @Test
     void lateReturnTargetsLostServersAndOtherFaultsDoNot() {
         assertThat(DRILLS).allSatisfy(drill -> {
-            List<String> lost = FailureScope.in(TOPOLOGY, drill.lostScope()).backbone().voters().stream()
+            List<String> lost = FailureScope.regroupIfKnown(TOPOLOGY, drill.lostScope()).backbone().voters().stream()
                     .filter(v -> drill.lostScope().equals(v.site()))
                     .map(v -> v.name().text())
                     .toList();

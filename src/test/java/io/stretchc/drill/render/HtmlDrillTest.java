@@ -19,8 +19,8 @@ class HtmlDrillTest {
 
     @Test
     void pageShowsTheResultsAndEscapesUserText() {
-        String page =
-                HtmlDrill.render(Drills.report(DrillReport.Outcome.BROKEN, HOSTILE), HtmlPlanTest.template("drill"));
+        String page = HtmlDrill.render(
+                Drills.report(DrillReport.Outcome.GUARANTEE_VIOLATED, HOSTILE), HtmlPlanTest.template("drill"));
 
         assertThat(page)
                 .contains(

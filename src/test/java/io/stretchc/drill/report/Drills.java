@@ -2,9 +2,9 @@ package io.stretchc.drill.report;
 
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.ClientView;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.LedgerException;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.ledger.StreamTimeline;
@@ -22,15 +22,15 @@ public final class Drills {
 
     /** Creates an empty ledger for the streams A and B, with the writers {@code a} and {@code b}. */
     public static ClientView load() {
-        var header = new Header(
+        var header = new LedgerHeader(
                 "r",
                 Instant.EPOCH,
                 "APP",
                 "",
                 List.of(
-                        new Header.Stream("A", StreamKind.LOG, 3, 0, null, false),
-                        new Header.Stream("B", StreamKind.LOG, 3, 0, null, false)),
-                List.of(new Header.Writer("a", "us", "A"), new Header.Writer("b", "us", "B")));
+                        new LedgerHeader.Stream("A", StreamKind.LOG, 3, 0, null, false),
+                        new LedgerHeader.Stream("B", StreamKind.LOG, 3, 0, null, false)),
+                List.of(new LedgerHeader.Writer("a", "us", "A"), new LedgerHeader.Writer("b", "us", "B")));
         try {
             return new ClientView(new LedgerIndex(header));
         } catch (LedgerException e) {
@@ -65,7 +65,7 @@ public final class Drills {
         var lostMessages =
                 new AuditOutput.Lost(lost, none, new AuditOutput.Messages(lost, List.of(named)), none, seconds);
         return new AuditOutput(
-                AuditReport.Verdict.BROKEN,
+                AuditReport.Verdict.VIOLATED,
                 List.of(new AuditOutput.Stream("A", lostMessages, none, none, List.of(), List.of(floors))));
     }
 
@@ -117,7 +117,7 @@ public final class Drills {
                 20,
                 3,
                 outcome,
-                outcome.good() ? List.of() : List.of("What went wrong: " + text),
+                outcome.isSuccess() ? List.of() : List.of("What went wrong: " + text),
                 Rto.of(marks, streams).orElseThrow(),
                 Rpo.of(audit, view, List.of(new Rpo.SurvivingData(held, at(10)))),
                 marks,
@@ -142,8 +142,8 @@ public final class Drills {
                         new Stage(
                                 "plan recover",
                                 List.of("stretchc", "plan", "recover", "--lost", "us", text),
-                                outcome.good() ? 0 : 4,
-                                outcome.good(),
+                                outcome.isSuccess() ? 0 : 4,
+                                outcome.isSuccess(),
                                 at(0.5),
                                 List.of(text))),
                 streams);

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.lab.ledger.Audit;
 import io.stretchc.lab.ledger.AuditReport;
-import io.stretchc.lab.ledger.Counted;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.LedgerException;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerIndex;
+import io.stretchc.lab.ledger.LoadCounts;
 import io.stretchc.lab.ledger.Payload;
-import io.stretchc.lab.ledger.Readback;
-import io.stretchc.lab.ledger.StreamCopies;
+import io.stretchc.lab.ledger.ReplicaContent;
 import io.stretchc.lab.ledger.StreamKind;
+import io.stretchc.lab.ledger.StreamReplicas;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,24 +28,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LedgerCodecTest {
-    private static final Header HEADER = new Header(
+    private static final LedgerHeader HEADER = new LedgerHeader(
             "run1",
             Instant.parse("2026-01-31T12:00:00Z"),
             "acc1",
             "STRETCH",
-            List.of(new Header.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
-            List.of(new Header.Writer("w1", "us", "LOAD_R3")));
+            List.of(new LedgerHeader.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
+            List.of(new LedgerHeader.Writer("w1", "us", "LOAD_R3")));
 
     private static final List<LedgerEntry> ENTRIES = List.of(
-            new LedgerEntry.Moved(1, "us", "us_1", true),
+            new LedgerEntry.Connected(1, "us", "us_1", true),
             new LedgerEntry.Attempt(2, "w1", 1),
             new LedgerEntry.Ack(3, "w1", 1, "LOAD_R3", 7, true),
             new LedgerEntry.Attempt(4, "w1", 2),
             new LedgerEntry.Timeout(5, "w1", 2),
             new LedgerEntry.Attempt(6, "w1", 2),
             new LedgerEntry.Refused(7, "w1", 2, "no \"stream\"\n"),
-            new LedgerEntry.Taken(8, "w1", 1, "LOAD_R3", "LOAD", 7),
-            new LedgerEntry.Floor(9, "LOAD_R3", "LOAD", 7),
+            new LedgerEntry.Consumed(8, "w1", 1, "LOAD_R3", "LOAD", 7),
+            new LedgerEntry.AckFloor(9, "LOAD_R3", "LOAD", 7),
             new LedgerEntry.End(10));
 
     private final LedgerCodec codec = new LedgerCodec();
@@ -55,13 +55,13 @@ class LedgerCodecTest {
         LedgerIndex book = read(text());
 
         assertThat(book.header()).isEqualTo(HEADER);
-        assertThat(book.ended()).isTrue();
-        assertThat(book.torn()).isFalse();
-        assertThat(book.moves()).containsExactly(new LedgerEntry.Moved(1, "us", "us_1", true));
-        Counted totals = Objects.requireNonNull(book.counted().get("LOAD_R3"));
-        assertThat(List.of(totals.attempts(), totals.acks(), totals.timeouts(), totals.refusals(), totals.taken()))
+        assertThat(book.isComplete()).isTrue();
+        assertThat(book.isTorn()).isFalse();
+        assertThat(book.connections()).containsExactly(new LedgerEntry.Connected(1, "us", "us_1", true));
+        LoadCounts totals = Objects.requireNonNull(book.counts().get("LOAD_R3"));
+        assertThat(List.of(totals.attempts(), totals.acks(), totals.timeouts(), totals.refusals(), totals.consumed()))
                 .containsExactly(3L, 1L, 1L, 1L, 1L);
-        assertThat(totals.reasons()).containsOnlyKeys("no \"stream\"\n");
+        assertThat(totals.refusalReasons()).containsOnlyKeys("no \"stream\"\n");
         assertThat(codec.line(ENTRIES.get(2)))
                 .isEqualTo("{\"entry\":\"ack\",\"at\":3,\"writer\":\"w1\",\"n\":1,\"stream\":\"LOAD_R3\",\"seq\":7,"
                         + "\"duplicate\":true}");
@@ -82,11 +82,11 @@ class LedgerCodecTest {
         for (int end = lastLine + 1; end < whole.length() - 1; end++) {
             LedgerIndex book = read(whole.substring(0, end));
 
-            assertThat(book.torn()).as("cut at %d", end).isTrue();
-            assertThat(book.ended()).isFalse();
+            assertThat(book.isTorn()).as("cut at %d", end).isTrue();
+            assertThat(book.isComplete()).isFalse();
         }
-        assertThat(read(whole.substring(0, lastLine)).torn()).isFalse();
-        assertThat(read(whole.substring(0, lastLine)).ended()).isFalse();
+        assertThat(read(whole.substring(0, lastLine)).isTorn()).isFalse();
+        assertThat(read(whole.substring(0, lastLine)).isComplete()).isFalse();
     }
 
     @ParameterizedTest
@@ -122,8 +122,8 @@ class LedgerCodecTest {
     void ledgerOfAMillionEntriesIsReadAndAudited() throws Exception {
         int messages = 400_000;
         LedgerIndex book = codec.read(new Made(messages));
-        var leader = new Readback(book, "us_1");
-        var other = new Readback(book, "us_2");
+        var leader = new ReplicaContent(book, "us_1");
+        var other = new ReplicaContent(book, "us_2");
         for (int n = 1; n <= messages; n++) {
             String text = new Payload("run1", "w1", n).text();
             leader.add(n, "", text);
@@ -131,9 +131,9 @@ class LedgerCodecTest {
         }
 
         AuditReport report = Audit.of(
-                book, List.of(new StreamCopies("LOAD_R3", leader, List.of(other), new TreeMap<>(), new TreeMap<>())));
+                book, List.of(new StreamReplicas("LOAD_R3", leader, List.of(other), new TreeMap<>(), new TreeMap<>())));
 
-        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
+        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.PASSED);
         assertThat(report.streams().get(0).counts().ok()).isEqualTo(messages);
     }
 
@@ -169,7 +169,7 @@ class LedgerCodecTest {
                 made++;
                 line = bytes(codec.line(new LedgerEntry.Attempt(made * 10L, "w1", made)) + "\n"
                         + codec.line(new LedgerEntry.Ack(made * 10L + 1, "w1", made, "LOAD_R3", made, false)) + "\n"
-                        + codec.line(new LedgerEntry.Taken(made * 10L + 2, "w1", made, "LOAD_R3", "LOAD", made)));
+                        + codec.line(new LedgerEntry.Consumed(made * 10L + 2, "w1", made, "LOAD_R3", "LOAD", made)));
                 at = 0;
             }
             return line[at++];

@@ -9,7 +9,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
-import io.stretchc.lab.process.LabPlan;
+import io.stretchc.lab.process.LabSpec;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,13 +22,13 @@ import java.util.Map;
 public record LabFixture(LocalServer server, LabDriver driver) {
     private static final LabName NAME = new LabName("test");
 
-    private static final LabPlan.Secrets SECRETS = new LabPlan.Secrets("password", new LabPlan.Key("SEED", "UKEY"));
+    private static final LabSpec.Secrets SECRETS = new LabSpec.Secrets("password", new LabSpec.UserKey("SEED", "UKEY"));
 
     /** Creates the lab below a directory. */
     public static LabFixture of(Path directory, Path binary, int firstPort) throws LocalServerException {
         LabHome home =
                 LabHome.of(Map.of("STRETCHC_STATE", directory.resolve("state").toString()));
-        var plan = new LabPlan(
+        var plan = new LabSpec(
                 NAME,
                 directory.resolve("topology.yaml"),
                 Topologies.resolve(Topologies.STRETCH),
@@ -38,7 +38,7 @@ public record LabFixture(LocalServer server, LabDriver driver) {
                 model -> new ServerBinary(binary, new ServerVersion(2, 10, 27), Origin.PATH),
                 new ConfigCompiler(Topologies.templates())::compile,
                 SECRETS);
-        try (Lab lab = Lab.make(home, plan, Map.of()).lab()) {
+        try (Lab lab = Lab.createOrOpen(home, plan, Map.of()).lab()) {
             LocalServer us1 = lab.state().servers().stream()
                     .filter(s -> s.name().text().equals("us_1"))
                     .findFirst()

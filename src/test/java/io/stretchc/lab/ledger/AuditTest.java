@@ -20,7 +20,7 @@ class AuditTest {
                 Map.of("LOAD", 100L),
                 run.replica("us_2", "w1:1-50", "w2:1-50"));
 
-        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
+        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.PASSED);
         StreamAudit audit = report.streams().get(0);
         assertThat(audit.hasViolation()).isFalse();
         assertThat(audit.rpoNanos()).isZero();
@@ -105,13 +105,13 @@ class AuditTest {
     @Test
     void laterForeignMessageOnAFollowerIsNotADivergence() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
-        Readback later = run.replica("us_2", "w1:1-4");
+        ReplicaContent later = run.replica("us_2", "w1:1-4");
         later.add(5, "", "hello");
 
         assertThat(run.audit(run.replica("us_1", "w1:1-4"), later).hasViolation())
                 .isFalse();
 
-        Readback other = run.replica("us_1", "w1:1-3");
+        ReplicaContent other = run.replica("us_1", "w1:1-3");
         other.add(4, "", "hello");
         assertThat(run.audit(other, later).divergences()).hasSize(1);
     }
@@ -167,17 +167,17 @@ class AuditTest {
     @Test
     void findsAnAckFloorThatWentBack() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 9);
-        run.ledger.add(new LedgerEntry.Floor(1, Ledgers.STREAM, "LOAD", 5));
-        run.ledger.add(new LedgerEntry.Floor(2, Ledgers.STREAM, "LOAD", 3));
-        run.ledger.add(new LedgerEntry.Floor(3, Ledgers.STREAM, "LOAD", 9));
+        run.ledger.add(new LedgerEntry.AckFloor(1, Ledgers.STREAM, "LOAD", 5));
+        run.ledger.add(new LedgerEntry.AckFloor(2, Ledgers.STREAM, "LOAD", 3));
+        run.ledger.add(new LedgerEntry.AckFloor(3, Ledgers.STREAM, "LOAD", 9));
         run.end();
-        Readback replica = run.replica("us_1", "w1:1-9");
+        ReplicaContent replica = run.replica("us_1", "w1:1-9");
 
-        assertThat(run.audit(replica, Map.of("LOAD", 9L)).floorsBack())
-                .containsExactly(new FloorBack(Ledgers.STREAM, "LOAD", 5, 3, 2));
+        assertThat(run.audit(replica, Map.of("LOAD", 9L)).ackFloorRegressions())
+                .containsExactly(new AckFloorRegression(Ledgers.STREAM, "LOAD", 5, 3, 2));
         assertThat(run.audit(replica, Map.of("LOAD", 9L)).hasViolation()).isFalse();
-        assertThat(run.audit(replica, Map.of("LOAD", 4L)).floorsBack())
-                .contains(new FloorBack(Ledgers.STREAM, "LOAD", 9, 4, -1));
+        assertThat(run.audit(replica, Map.of("LOAD", 4L)).ackFloorRegressions())
+                .contains(new AckFloorRegression(Ledgers.STREAM, "LOAD", 9, 4, -1));
         assertThat(run.audit(replica, Map.of("LOAD", 4L)).hasViolation()).isTrue();
     }
 
@@ -239,10 +239,10 @@ class AuditTest {
     @Test
     void messagesConsumedFromAQueueAreNotLost() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
-        run.ledger.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
-        run.ledger.add(new LedgerEntry.Taken(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
-        run.ledger.add(new LedgerEntry.Taken(9, "w1", 2, Ledgers.STREAM, "LOAD", 2));
-        run.ledger.add(new LedgerEntry.Taken(9, "w1", 2, Ledgers.STREAM, "LOAD", 8));
+        run.ledger.add(new LedgerEntry.Consumed(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
+        run.ledger.add(new LedgerEntry.Consumed(9, "w1", 1, Ledgers.STREAM, "LOAD", 1));
+        run.ledger.add(new LedgerEntry.Consumed(9, "w1", 2, Ledgers.STREAM, "LOAD", 2));
+        run.ledger.add(new LedgerEntry.Consumed(9, "w1", 2, Ledgers.STREAM, "LOAD", 8));
         run.end();
 
         StreamAudit audit = run.audit(run.replica("us_1", 4, "w1:4"));
@@ -275,13 +275,13 @@ class AuditTest {
         assertLost(log.audit(log.replica("us_1", 3, "w1:3-12")), LossPosition.PREFIX, "w1:1-2");
 
         var queue = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
-        assertLost(queue.audit(Readback.ofDeletedStream(queue.ledger)), LossPosition.PREFIX, "w1:1-4");
+        assertLost(queue.audit(ReplicaContent.ofDeletedStream(queue.ledger)), LossPosition.PREFIX, "w1:1-4");
     }
 
     @Test
     void valuesOverwrittenByAnotherPublisherAreNotLost() throws LedgerException {
         var run = new Ledgers(StreamKind.LATEST).acked("w1", 1, 8).end();
-        Readback replica = run.replica("us_1", 5, "w1:5-6");
+        ReplicaContent replica = run.replica("us_1", 5, "w1:5-6");
         replica.add(9, "$KV.LOAD.w1-3", new Payload("run2", "w1", 3).text());
         replica.add(10, "$KV.LOAD.w1-0", "by hand");
 
@@ -289,12 +289,12 @@ class AuditTest {
         assertThat(replaced.lostMessages()).isZero();
         assertThat(replaced.counts().overwritten()).isEqualTo(6);
 
-        Readback other = run.replica("us_1", 5, "w1:5-6");
+        ReplicaContent other = run.replica("us_1", 5, "w1:5-6");
         other.add(9, "$KV.LOAD.w1-3", new Payload("run2", "w1", 3).text());
         other.add(10, "$KV.LOAD.w2-0", new Payload("run2", "w2", 4).text());
         assertThat(run.audit(other).lostMessages()).as("4 and 8, of the key 0").isEqualTo(2);
 
-        Readback older = new Readback(run.ledger, "us_1");
+        ReplicaContent older = new ReplicaContent(run.ledger, "us_1");
         older.add(1, "$KV.LOAD.w1-0", "of a log that began anew");
         assertThat(run.audit(older).lostMessages()).isEqualTo(8);
     }
@@ -302,7 +302,7 @@ class AuditTest {
     @Test
     void messagesConsumedAfterTheLoadAreUndetermined() throws LedgerException {
         var run = new Ledgers(StreamKind.QUEUE).acked("w1", 1, 4);
-        run.ledger.add(new LedgerEntry.Floor(9, Ledgers.STREAM, "LOAD", 2));
+        run.ledger.add(new LedgerEntry.AckFloor(9, Ledgers.STREAM, "LOAD", 2));
         run.end();
 
         StreamAudit audit = run.audit(run.replica("us_1", 9, "w2:9"), Map.of("LOAD", 3L));
@@ -315,15 +315,15 @@ class AuditTest {
     void clusterWithoutAnyMessageOfTheRunIsRecognised() throws LedgerException {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4).end();
 
-        AuditReport gone = run.report(Readback.ofDeletedStream(run.ledger), Map.of());
+        AuditReport gone = run.report(ReplicaContent.ofDeletedStream(run.ledger), Map.of());
         assertThat(gone.isLoadAbsent()).isTrue();
-        assertThat(gone.elsewhere("OTHER")).isTrue();
-        assertThat(gone.elsewhere("STRETCH")).isFalse();
-        assertThat(gone.elsewhere("")).isFalse();
+        assertThat(gone.isOtherCluster("OTHER")).isTrue();
+        assertThat(gone.isOtherCluster("STRETCH")).isFalse();
+        assertThat(gone.isOtherCluster("")).isFalse();
 
         AuditReport here = run.report(run.replica("us_1", "w1:4"), Map.of());
         assertThat(here.isLoadAbsent()).isFalse();
-        assertThat(here.elsewhere("OTHER"))
+        assertThat(here.isOtherCluster("OTHER"))
                 .as("reached by way of another cluster")
                 .isFalse();
         assertThat(run.report(run.replica("us_1"), Map.of(), run.replica("us_2", "w1:1-4"))
@@ -353,7 +353,7 @@ class AuditTest {
         AuditReport report = run.report(null, Map.of());
 
         assertThat(report.lostMessages()).isZero();
-        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.OPEN);
+        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.INCONCLUSIVE);
     }
 
     @Test

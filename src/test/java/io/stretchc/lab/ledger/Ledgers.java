@@ -27,14 +27,14 @@ final class Ledgers {
         ledger = new LedgerIndex(header(kind, limited));
     }
 
-    private static Header header(StreamKind kind, boolean limited) {
-        return new Header(
+    private static LedgerHeader header(StreamKind kind, boolean limited) {
+        return new LedgerHeader(
                 "run1",
                 Instant.parse("2026-01-31T12:00:00Z"),
                 "acc1",
                 "STRETCH",
-                List.of(new Header.Stream(STREAM, kind, 3, kind == StreamKind.LATEST ? 4 : 0, "LOAD", limited)),
-                List.of(new Header.Writer("w1", "us", STREAM), new Header.Writer("w2", "emea", STREAM)));
+                List.of(new LedgerHeader.Stream(STREAM, kind, 3, kind == StreamKind.LATEST ? 4 : 0, "LOAD", limited)),
+                List.of(new LedgerHeader.Writer("w1", "us", STREAM), new LedgerHeader.Writer("w2", "emea", STREAM)));
     }
 
     /** Sends messages of a writer that are all acknowledged. */
@@ -77,7 +77,7 @@ final class Ledgers {
         return clock;
     }
 
-    Readback replica(String server, String... messages) {
+    ReplicaContent replica(String server, String... messages) {
         return replica(server, 1, messages);
     }
 
@@ -85,8 +85,8 @@ final class Ledgers {
      * Creates a replica from messages such as {@code w1:7} or {@code w1:1-9}, with consecutive sequences from {@code
      * first}.
      */
-    Readback replica(String server, long first, String... messages) {
-        var content = new Readback(ledger, server);
+    ReplicaContent replica(String server, long first, String... messages) {
+        var content = new ReplicaContent(ledger, server);
         long nextSequence = first;
         for (String range : messages) {
             String[] parts = range.split("[:-]", -1);
@@ -98,18 +98,18 @@ final class Ledgers {
         return content;
     }
 
-    StreamAudit audit(@Nullable Readback leader, Readback... others) {
+    StreamAudit audit(@Nullable ReplicaContent leader, ReplicaContent... others) {
         return audit(leader, Map.of(), others);
     }
 
-    StreamAudit audit(@Nullable Readback leader, Map<String, Long> floors, Readback... others) {
+    StreamAudit audit(@Nullable ReplicaContent leader, Map<String, Long> floors, ReplicaContent... others) {
         return report(leader, floors, others).streams().get(0);
     }
 
-    AuditReport report(@Nullable Readback leader, Map<String, Long> floors, Readback... others) {
+    AuditReport report(@Nullable ReplicaContent leader, Map<String, Long> floors, ReplicaContent... others) {
         return Audit.of(
                 ledger,
-                List.of(new StreamCopies(STREAM, leader, List.of(others), new TreeMap<>(), new TreeMap<>(floors))));
+                List.of(new StreamReplicas(STREAM, leader, List.of(others), new TreeMap<>(), new TreeMap<>(floors))));
     }
 
     static Ledgers ofStreamWithLimits() throws LedgerException {

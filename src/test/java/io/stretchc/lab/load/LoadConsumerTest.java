@@ -2,8 +2,8 @@ package io.stretchc.lab.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerSink;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LoadConsumerTest {
     private static final LedgerSink DISCARDING_SINK = new LedgerSink() {
         @Override
-        public void begin(Header header) {}
+        public void begin(LedgerHeader header) {}
 
         @Override
         public void add(LedgerEntry entry) {}

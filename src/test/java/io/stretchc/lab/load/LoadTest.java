@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.stretchc.lab.codec.LedgerCodec;
 import io.stretchc.lab.ledger.Audit;
 import io.stretchc.lab.ledger.AuditReport;
-import io.stretchc.lab.ledger.Counted;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.LedgerSink;
-import io.stretchc.lab.ledger.Readback;
-import io.stretchc.lab.ledger.StreamCopies;
+import io.stretchc.lab.ledger.LoadCounts;
+import io.stretchc.lab.ledger.ReplicaContent;
 import io.stretchc.lab.ledger.StreamKind;
+import io.stretchc.lab.ledger.StreamReplicas;
 import io.stretchc.lab.load.ScriptedTransport.Reply;
 import io.stretchc.language.diag.StretchcException;
 import java.io.InputStream;
@@ -43,7 +43,7 @@ class LoadTest {
         AuditReport report = run(transport, StreamKind.LOG, LOAD_DURATION, LONG_DRAIN_TIMEOUT);
 
         var audit = report.streams().get(0);
-        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
+        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.PASSED);
         assertThat(audit.counts().messages()).isGreaterThan(50);
         assertThat(audit.counts().acked()).isEqualTo(audit.counts().messages());
         assertThat(audit.counts().attempts()).isGreaterThan(audit.counts().messages());
@@ -80,16 +80,16 @@ class LoadTest {
                 .as("64 open messages of each of two writers")
                 .isEqualTo(128);
         assertThat(audit.counts().refused()).isEqualTo(128);
-        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.KEPT);
+        assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.PASSED);
     }
 
     @Test
     void refusalReasonsAreSummedAndTheMostFrequentIsFound() {
-        var one = new Counted(9, 0, 0, 9, 0, new TreeMap<>(Map.of("b", 4L, "a", 4L, "c", 1L)));
+        var one = new LoadCounts(9, 0, 0, 9, 0, new TreeMap<>(Map.of("b", 4L, "a", 4L, "c", 1L)));
 
-        assertThat(one.commonest()).contains("a");
-        assertThat(one.plus(one).reasons()).containsEntry("c", 2L);
-        assertThat(new Counted().commonest()).isEmpty();
+        assertThat(one.mostFrequentRefusal()).contains("a");
+        assertThat(one.plus(one).refusalReasons()).containsEntry("c", 2L);
+        assertThat(new LoadCounts().mostFrequentRefusal()).isEmpty();
     }
 
     @Test
@@ -118,8 +118,8 @@ class LoadTest {
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         try (InputStream in = Files.newInputStream(file)) {
             LedgerIndex book = new LedgerCodec().read(in);
-            assertThat(book.ended()).isTrue();
-            assertThat(book.counted().values()).allMatch(c -> c.taken() == c.acks());
+            assertThat(book.isComplete()).isTrue();
+            assertThat(book.counts().values()).allMatch(c -> c.consumed() == c.acks());
         }
     }
 
@@ -131,20 +131,20 @@ class LoadTest {
         }
         try (InputStream in = Files.newInputStream(file)) {
             LedgerIndex book = new LedgerCodec().read(in);
-            assertThat(book.ended()).isTrue();
-            var replica = new Readback(book, "us_1");
+            assertThat(book.isComplete()).isTrue();
+            var replica = new ReplicaContent(book, "us_1");
             List<String> stored = transport.stored();
             for (int i = 0; i < stored.size(); i++) {
                 replica.add(i + 1L, "", stored.get(i));
             }
             return Audit.of(
-                    book, List.of(new StreamCopies("LOAD", replica, List.of(), new TreeMap<>(), new TreeMap<>())));
+                    book, List.of(new StreamReplicas("LOAD", replica, List.of(), new TreeMap<>(), new TreeMap<>())));
         }
     }
 
     private static Load load(
             ScriptedTransport transport, LedgerSink ledger, StreamKind kind, Duration length, Duration drain) {
-        var settings = new LoadPlan(
+        var settings = new LoadSettings(
                 "run1",
                 "acc1",
                 List.of(new LoadSite("emea", List.of()), new LoadSite("us", List.of())),

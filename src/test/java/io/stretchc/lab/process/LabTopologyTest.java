@@ -66,7 +66,7 @@ class LabTopologyTest {
         ResolvedTopology before = Topologies.resolve(Topologies.STRETCH);
         ResolvedTopology after =
                 Topologies.resolve(Topologies.STRETCH.replace("name: us_1,", "name: us_1, generation: 1,"));
-        var plan = new LabPlan(
+        var plan = new LabSpec(
                 new LabName("l"),
                 Path.of("t.yaml"),
                 before,
@@ -75,7 +75,7 @@ class LabTopologyTest {
                 null,
                 s -> new ServerBinary(Path.of("/"), new ServerVersion(2, 10, 27), Origin.PATH),
                 t -> List.of(),
-                new LabPlan.Secrets("p", new LabPlan.Key("s", "k")));
+                new LabSpec.Secrets("p", new LabSpec.UserKey("s", "k")));
 
         LabState state = plan.compile(Path.of("/lab"), "p", "k", null).state();
         ResolvedTopology changed =
@@ -149,7 +149,9 @@ class LabTopologyTest {
             // Replacements and stand-ins add no routes, because they have the addresses of servers.
             assertThat(after.routes())
                     .hasSameSizeAs(before.routes())
-                    .isSubsetOf(after.servers().stream().map(ServerModel::route).toList());
+                    .isSubsetOf(after.servers().stream()
+                            .map(ServerModel::routeAddress)
+                            .toList());
             assertThat(after.domain()).isEqualTo(before.domain());
             assertThat(after.uniqueTag()).isEqualTo(before.uniqueTag());
             assertThat(after.access().accounts().stream().filter(a -> a.system()))

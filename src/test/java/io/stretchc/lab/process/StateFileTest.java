@@ -47,7 +47,7 @@ class StateFileTest {
                 "UKEY",
                 List.of("A_VARIABLE"),
                 "10.213.0.",
-                new Distance(java.time.Duration.ofMillis(40), java.time.Duration.ofMillis(5), 0.5),
+                new WanProfile(java.time.Duration.ofMillis(40), java.time.Duration.ofMillis(5), 0.5),
                 List.of(new LabState.Cluster("STRETCH", "stretchc-lab", "SYS", List.of("APP"))),
                 List.of(server),
                 List.of(List.of("us_1", "emea_1")));
@@ -142,11 +142,11 @@ class StateFileTest {
 
     @Test
     void namesMeanServersSitesOrClusters() throws Exception {
-        var targets = new Targets(state(directory));
-        assertThat(targets.everything(List.of("us"))).hasSize(1);
+        var targets = new ServerSelector(state(directory));
+        assertThat(targets.serversAndStandbys(List.of("us"))).hasSize(1);
         assertThat(targets.servers(List.of("us"))).isEmpty();
         assertThat(targets.servers(List.of(" us_1 ,", "us_1"))).hasSize(1);
-        assertThat(targets.everything(List.of("STRETCH"))).hasSize(1);
+        assertThat(targets.serversAndStandbys(List.of("STRETCH"))).hasSize(1);
         assertThatThrownBy(() -> targets.servers(List.of("eu")))
                 .hasMessageContaining("no server or site `eu`; it has `us`, `us_1`.");
     }

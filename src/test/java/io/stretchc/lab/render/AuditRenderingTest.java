@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.lab.ledger.Audit;
 import io.stretchc.lab.ledger.AuditReport;
-import io.stretchc.lab.ledger.Header;
 import io.stretchc.lab.ledger.LedgerEntry;
+import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerIndex;
 import io.stretchc.lab.ledger.Payload;
-import io.stretchc.lab.ledger.Readback;
-import io.stretchc.lab.ledger.StreamCopies;
+import io.stretchc.lab.ledger.ReplicaContent;
 import io.stretchc.lab.ledger.StreamKind;
+import io.stretchc.lab.ledger.StreamReplicas;
 import io.stretchc.render.Screen;
 import java.time.Instant;
 import java.util.List;
@@ -44,13 +44,13 @@ class AuditRenderingTest {
 
     @Test
     void textNamesEachViolatedGuarantee() throws Exception {
-        var header = new Header(
+        var header = new LedgerHeader(
                 "run1",
                 Instant.parse("2026-01-31T12:00:00Z"),
                 "acc1",
                 "",
-                List.of(new Header.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
-                List.of(new Header.Writer("w1", "us", "LOAD_R3")));
+                List.of(new LedgerHeader.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
+                List.of(new LedgerHeader.Writer("w1", "us", "LOAD_R3")));
         var ledger = new LedgerIndex(header);
         for (int n = 1; n <= 2; n++) {
             ledger.add(new LedgerEntry.Attempt(n, "w1", n));
@@ -58,7 +58,7 @@ class AuditRenderingTest {
             ledger.add(new LedgerEntry.Attempt(n, "w1", n));
             ledger.add(new LedgerEntry.Ack(n, "w1", n, "LOAD_R3", n, false));
         }
-        ledger.add(new LedgerEntry.Floor(3, "LOAD_R3", "LOAD", 2));
+        ledger.add(new LedgerEntry.AckFloor(3, "LOAD_R3", "LOAD", 2));
         ledger.add(new LedgerEntry.End(4));
 
         assertThat(AuditText.of(
@@ -73,10 +73,10 @@ class AuditRenderingTest {
                         + " cluster or account.\n2 acknowledged messages are lost; a promise was broken.\n");
     }
 
-    private static AuditReport report(LedgerIndex ledger, Readback leader, Readback other, long floor) {
+    private static AuditReport report(LedgerIndex ledger, ReplicaContent leader, ReplicaContent other, long floor) {
         return Audit.of(
                 ledger,
-                List.of(new StreamCopies(
+                List.of(new StreamReplicas(
                         "LOAD_R3", leader, List.of(other), new TreeMap<>(), new TreeMap<>(Map.of("LOAD", floor)))));
     }
 
@@ -101,15 +101,15 @@ class AuditRenderingTest {
     }
 
     private static AuditReport report() throws Exception {
-        var header = new Header(
+        var header = new LedgerHeader(
                 "run1",
                 Instant.parse("2026-01-31T12:00:00Z"),
                 "acc1",
                 "",
-                List.of(new Header.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
-                List.of(new Header.Writer("w1", "us", "LOAD_R3")));
+                List.of(new LedgerHeader.Stream("LOAD_R3", StreamKind.LOG, 3, 0, "LOAD", false)),
+                List.of(new LedgerHeader.Writer("w1", "us", "LOAD_R3")));
         var ledger = new LedgerIndex(header);
-        ledger.add(new LedgerEntry.Moved(1, "us", "emea_1", false));
+        ledger.add(new LedgerEntry.Connected(1, "us", "emea_1", false));
         long second = 1_000_000_000;
         for (int n = 1; n <= 6; n++) {
             ledger.add(new LedgerEntry.Attempt(n * second, "w1", n));
@@ -117,11 +117,11 @@ class AuditRenderingTest {
         }
         ledger.add(new LedgerEntry.Attempt(7 * second, "w1", 7));
         ledger.add(new LedgerEntry.Timeout(9 * second, "w1", 7));
-        ledger.add(new LedgerEntry.Floor(9 * second, "LOAD_R3", "LOAD", 6));
+        ledger.add(new LedgerEntry.AckFloor(9 * second, "LOAD_R3", "LOAD", 6));
         ledger.add(new LedgerEntry.End(9 * second));
         return Audit.of(
                 ledger,
-                List.of(new StreamCopies(
+                List.of(new StreamReplicas(
                         "LOAD_R3",
                         replica(ledger, "us_1", 4, 6, 7),
                         List.of(replica(ledger, "emea_1", 1, 2, 3, 4, 5, 6)),
@@ -129,8 +129,8 @@ class AuditRenderingTest {
                         new TreeMap<>(Map.of("LOAD", 3L)))));
     }
 
-    private static Readback replica(LedgerIndex ledger, String server, int... messages) {
-        var content = new Readback(ledger, server);
+    private static ReplicaContent replica(LedgerIndex ledger, String server, int... messages) {
+        var content = new ReplicaContent(ledger, server);
         for (int i = 0; i < messages.length; i++) {
             content.add(i + 1L, "", new Payload("run1", "w1", messages[i]).text());
         }

@@ -118,7 +118,7 @@ class CodeHygieneTest {
             SchemaCheck.Verdict form = schema.check(document);
             all.addAll(form.diagnostics());
             all.addAll(RuleSet.check(
-                            document, Resolver.resolve(TopologyReader.read(document.root(), null), form.broken()))
+                            document, Resolver.resolve(TopologyReader.read(document.root(), null), form.invalidPaths()))
                     .diagnostics());
         }
         return all.stream().map(Diagnostic::code).toList();

@@ -222,7 +222,7 @@ class SchemaCheckTest {
     void violationBeyondTheLimitStillMarksItsPathInvalid() {
         String sites = "sites:\n" + "  - { name: s, dcc: 1 }\n".repeat(300);
 
-        assertThat(CHECK.check(Topologies.document(topologyWith(sites))).broken())
+        assertThat(CHECK.check(Topologies.document(topologyWith(sites))).invalidPaths())
                 .extracting(Object::toString)
                 .contains("/sites/299");
     }

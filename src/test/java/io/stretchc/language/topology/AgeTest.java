@@ -33,6 +33,6 @@ class AgeTest {
     void durationsCompareByValueRegardlessOfUnit() {
         assertThat(Age.parse("24h")).isEqualTo(Age.parse("1d"));
         assertThat(Age.parse("90s").orElseThrow()).isGreaterThan(Age.parse("1m").orElseThrow());
-        assertThat(Age.parse("0h").orElseThrow().none()).isTrue();
+        assertThat(Age.parse("0h").orElseThrow().isZero()).isTrue();
     }
 }

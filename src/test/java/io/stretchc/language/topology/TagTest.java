@@ -47,7 +47,7 @@ class TagTest {
 
     @Test
     void tagIsLowerCasedPerCodePointAsInGo() {
-        assertThat(Tag.fold("ΟΔΟΣ")).isEqualTo("οδοσ");
-        assertThat(Tag.fold("\u00a0İzmir\u2003")).isEqualTo("izmir");
+        assertThat(Tag.normalize("ΟΔΟΣ")).isEqualTo("οδοσ");
+        assertThat(Tag.normalize("\u00a0İzmir\u2003")).isEqualTo("izmir");
     }
 }

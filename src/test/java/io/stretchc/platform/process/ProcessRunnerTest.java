@@ -54,7 +54,7 @@ class ProcessRunnerTest {
     void keepsTheEndOfLongOutputAndNeverBlocks() {
         ProcessResult result = run("head -c 3000000 /dev/zero | tr '\\0' x; echo; echo the end", GENEROUS_TIMEOUT);
 
-        assertThat(result.ok()).isTrue();
+        assertThat(result.isSuccess()).isTrue();
         assertThat(result.out()).hasSize(64 * 1024).endsWith("x\nthe end\n");
     }
 
@@ -66,7 +66,7 @@ class ProcessRunnerTest {
                     run("(sh -c 'echo $$ > new; mv new pid; exec sleep 600') & wait", Duration.ofSeconds(seconds));
 
             assertThat(result.ending()).isEqualTo(Ending.TIMED_OUT);
-            assertThat(result.reason()).isEqualTo("it did not end within the time limit");
+            assertThat(result.failureReason()).isEqualTo("it did not end within the time limit");
         }
         long pid = Long.parseLong(Files.readString(begun).strip());
         await().untilAsserted(() ->
@@ -77,7 +77,7 @@ class ProcessRunnerTest {
     void doesNotWaitForADescendantThatHoldsTheOutputOpen() throws Exception {
         ProcessResult result = run("sleep 600 & echo $! > pid; echo done", GENEROUS_TIMEOUT);
 
-        assertThat(result.ok()).isTrue();
+        assertThat(result.isSuccess()).isTrue();
         assertThat(result.out()).isEqualTo("done\n");
         long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
         ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
@@ -90,18 +90,19 @@ class ProcessRunnerTest {
         ProcessResult result = runner.run(List.of(text.toString()), directory, GENEROUS_TIMEOUT);
 
         assertThat(result.ending()).isEqualTo(Ending.NOT_STARTED);
-        assertThat(result.reason()).contains("Permission denied").doesNotContain("Cannot run program");
+        assertThat(result.failureReason()).contains("Permission denied").doesNotContain("Cannot run program");
     }
 
     @Test
     void theReasonIsTheLineThatIsMarkedAsAnErrorElseTheLast() {
         assertThat(run("echo 'E: no such package' >&2; echo 'W: odd' >&2; exit 1", GENEROUS_TIMEOUT)
-                        .reason())
+                        .failureReason())
                 .isEqualTo("E: no such package");
         assertThat(run("echo one >&2; echo two >&2; echo >&2; exit 1", GENEROUS_TIMEOUT)
-                        .reason())
+                        .failureReason())
                 .isEqualTo("two");
-        assertThat(run("echo only this; exit 1", GENEROUS_TIMEOUT).reason()).isEqualTo("only this");
-        assertThat(run("exit 4", GENEROUS_TIMEOUT).reason()).isEqualTo("it ended with exit status 4");
+        assertThat(run("echo only this; exit 1", GENEROUS_TIMEOUT).failureReason())
+                .isEqualTo("only this");
+        assertThat(run("exit 4", GENEROUS_TIMEOUT).failureReason()).isEqualTo("it ended with exit status 4");
     }
 }

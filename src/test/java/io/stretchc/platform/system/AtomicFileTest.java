@@ -21,7 +21,7 @@ final class AtomicFileTest {
         Path real = Files.writeString(elsewhere.resolve("real"), "old");
         Path link = Files.createSymbolicLink(home.resolve("link"), real);
 
-        Path made = AtomicFile.temporary(AtomicFile.beside(link), "plan");
+        Path made = AtomicFile.createTemporary(AtomicFile.temporaryDirectoryFor(link), "plan");
         Files.writeString(made, "new");
         AtomicFile.move(made, link);
 
@@ -36,7 +36,7 @@ final class AtomicFileTest {
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         Process reader = new ProcessBuilder("cat", pipe.toString()).start();
-        Path made = AtomicFile.temporary(AtomicFile.beside(pipe), "plan");
+        Path made = AtomicFile.createTemporary(AtomicFile.temporaryDirectoryFor(pipe), "plan");
         Files.writeString(made, "new");
 
         AtomicFile.move(made, pipe);
@@ -44,7 +44,7 @@ final class AtomicFileTest {
         assertThat(new String(reader.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8))
                 .isEqualTo("new");
         assertThat(Files.isRegularFile(pipe)).isFalse();
-        assertThat(AtomicFile.beside(pipe)).isNull();
+        assertThat(AtomicFile.temporaryDirectoryFor(pipe)).isNull();
         Files.deleteIfExists(made);
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.codec;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ public final class Forgery {
     public record Edit(String place, String yaml) {}
 
     /** Returns one forgery for each non-empty list, with that list emptied. */
-    public static List<Edit> emptied(String yaml) {
+    public static List<Edit> withEmptiedLists(String yaml) {
         List<String> lines = lines(yaml);
         var edits = new ArrayList<Edit>();
         for (int i = HEADER_LINES; i + 1 < lines.size(); i++) {
@@ -48,26 +48,26 @@ public final class Forgery {
     }
 
     /** Returns one forgery for each distinct text field, with its value replaced by one of the given texts. */
-    public static List<Edit> retold(String yaml, List<String> texts) {
+    public static List<Edit> withReplacedTexts(String yaml, List<String> texts) {
         var edits = new ArrayList<Edit>();
         for (int line : distinctFieldLines(yaml, ValueKind.TEXT)) {
-            edits.add(edit(yaml, line, Messages.json(texts.get(line % texts.size()))));
+            edits.add(edit(yaml, line, Messages.quoteAsJson(texts.get(line % texts.size()))));
         }
         return edits;
     }
 
     /** Returns one forgery for each distinct numeric field, with its value replaced. */
-    public static List<Edit> renumbered(String yaml, long number) {
+    public static List<Edit> withReplacedNumbers(String yaml, long number) {
         return distinctFieldLines(yaml, ValueKind.NUMBER).stream()
                 .map(line -> edit(yaml, line, String.valueOf(number)))
                 .toList();
     }
 
     /** Returns one forgery with the text in every distinct text field for which the predicate accepts it. */
-    public static String retold(String yaml, String text, Predicate<Edit> passes) {
+    public static String withReplacedTexts(String yaml, String text, Predicate<Edit> passes) {
         String forged = yaml;
         for (int line : distinctFieldLines(yaml, ValueKind.TEXT)) {
-            Edit next = edit(forged, line, Messages.json(text));
+            Edit next = edit(forged, line, Messages.quoteAsJson(text));
             forged = passes.test(next) ? next.yaml() : forged;
         }
         return forged;
@@ -124,6 +124,6 @@ public final class Forgery {
 
     private static String withMatchingId(List<String> lines) {
         String body = String.join("\n", lines.subList(HEADER_LINES, lines.size())) + "\n";
-        return new String(PlanCodec.headBytes(Sha256.named(body)), StandardCharsets.UTF_8) + body;
+        return new String(PlanCodec.headBytes(Sha256.prefixedHex(body)), StandardCharsets.UTF_8) + body;
     }
 }

@@ -2,14 +2,14 @@ package io.stretchc.recovery.codec;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
-import static io.stretchc.recovery.steps.Trait.EXCLUDES_RETURN;
-import static io.stretchc.recovery.steps.Trait.FORCES;
-import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_META_LEADER;
-import static io.stretchc.recovery.steps.Trait.FORCES_WITHOUT_STREAM_QUORUM;
-import static io.stretchc.recovery.steps.Trait.LAPSES;
-import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
+import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_UNREACHABLE;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_WITHOUT_META_LEADER;
+import static io.stretchc.recovery.steps.Trait.OVERRIDES_WITHOUT_STREAM_QUORUM;
+import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
+import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,7 +82,7 @@ class KindsTest {
     @ParameterizedTest
     @MethodSource("conditions")
     void everyConditionHasADescription(Condition condition) {
-        assertThat(condition.sentence()).matches(".*\\w.*[^.]").doesNotContain("null");
+        assertThat(condition.describe()).matches(".*\\w.*[^.]").doesNotContain("null");
     }
 
     @ParameterizedTest
@@ -92,10 +92,10 @@ class KindsTest {
             assertThat(action.commands()).isSubsetOf(NatsCommand.LIST, NatsCommand.REPORT, NatsCommand.INFO);
             assertThat(changes(action)).isEmpty();
             assertThat(action.is(NEEDS_DRIVER)).isFalse();
-            assertThat(Stream.of(FORCES, FORCES_WITHOUT_META_LEADER, FORCES_WITHOUT_STREAM_QUORUM))
+            assertThat(Stream.of(OVERRIDES_UNREACHABLE, OVERRIDES_WITHOUT_META_LEADER, OVERRIDES_WITHOUT_STREAM_QUORUM))
                     .noneMatch(action::is);
             assertThat(action.is(CHANGES_MEMBERS)).isFalse();
-            assertThat(action.is(EXCLUDES_RETURN)).isFalse();
+            assertThat(action.is(PREVENTS_REJOIN)).isFalse();
             assertThat(action.is(DISTURBS_LEADERS)).isFalse();
         }
     }
@@ -104,7 +104,7 @@ class KindsTest {
     @MethodSource("actions")
     void everyActionMakesAtMostOneChange(Action action) {
         assertThat(changes(action)).hasSizeLessThanOrEqualTo(1);
-        assertThat(action.is(MOVES_LEADER)).isEqualTo(!action.preferred().isEmpty());
+        assertThat(action.is(MOVES_LEADER)).isEqualTo(!action.preferredLeaders().isEmpty());
         assertThat(action.phase() == Action.Phase.CLUSTER).isEqualTo(action.stream() == null);
     }
 
@@ -114,7 +114,7 @@ class KindsTest {
         if (action.is(NEEDS_DRIVER)) {
             assertThat(action.commands()).isEmpty();
         }
-        if (Stream.of(action.starts(), action.stops(), action.restarts(), action.retags())
+        if (Stream.of(action.startedServer(), action.stoppedServer(), action.restartedServer(), action.retaggedServer())
                 .anyMatch(Objects::nonNull)) {
             assertThat(action.is(NEEDS_DRIVER)).isTrue();
             assertThat(action.is(CHANGES_MEMBERS)).isTrue();
@@ -124,27 +124,29 @@ class KindsTest {
     @ParameterizedTest
     @MethodSource("actions")
     void irreversibleActionPreventsTheLostSiteFromRejoining(Action action) {
-        if (action.leavesMetaGroup() != null || action.is(MAKES_ANEW)) {
-            assertThat(action.is(FORCES)).isTrue();
-            assertThat(action.is(EXCLUDES_RETURN)).isTrue();
+        if (action.removedMetaPeer() != null || action.is(RECREATES_STREAM)) {
+            assertThat(action.is(OVERRIDES_UNREACHABLE)).isTrue();
+            assertThat(action.is(PREVENTS_REJOIN)).isTrue();
             assertThat(action.is(DISTURBS_LEADERS)).isTrue();
         }
         if (action.backup() != null) {
-            assertThat(action.is(MAKES_ANEW)).isTrue();
+            assertThat(action.is(RECREATES_STREAM)).isTrue();
         }
     }
 
     private static List<Object> changes(Action action) {
         return Stream.of(
-                        action.starts(),
-                        action.stops(),
-                        action.restarts(),
-                        action.restarts() == null ? action.retags() : null, // a restart can bring new tags
-                        action.leavesMetaGroup(),
-                        action.leavesStream(),
-                        action.is(MAKES_ANEW) ? "anew" : null,
+                        action.startedServer(),
+                        action.stoppedServer(),
+                        action.restartedServer(),
+                        action.restartedServer() == null
+                                ? action.retaggedServer()
+                                : null, // a restart can bring new tags
+                        action.removedMetaPeer(),
+                        action.removedStreamPeer(),
+                        action.is(RECREATES_STREAM) ? "anew" : null,
                         action.is(MOVES_LEADER) ? "leader" : null,
-                        action.is(LAPSES) ? "quorum" : null)
+                        action.is(EXPIRES) ? "quorum" : null)
                 .filter(Objects::nonNull)
                 .<Object>map(c -> c)
                 .toList();

@@ -207,7 +207,7 @@ class SchemaTest {
         Object described =
                 described(schema, new ObjectMapper().readValue(Path.of(path).toFile(), Object.class));
         new GoldenFile(Path.of(path))
-                .mustHold(new ObjectMapper().writer(printer).writeValueAsString(described) + "\n");
+                .assertMatches(new ObjectMapper().writer(printer).writeValueAsString(described) + "\n");
     }
 
     /** Copies the descriptions and the key order of the existing schema into the generated one. */

@@ -9,9 +9,9 @@ import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.simulate.Effects;
+import io.stretchc.recovery.simulate.ActionEffects;
 import io.stretchc.recovery.simulate.Outcome;
-import io.stretchc.recovery.simulate.Projection;
+import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Action;
@@ -47,14 +47,14 @@ public final class AfterRecovery {
     }
 
     public static World after(World start, Action action) {
-        Outcome outcome = Effects.of(action, start);
-        assertThat(outcome.fine()).as("%s: %s", action, outcome).isTrue();
+        Outcome outcome = ActionEffects.apply(action, start);
+        assertThat(outcome.isSuccess()).as("%s: %s", action, outcome).isTrue();
         return outcome.world();
     }
 
     /** What is planned for the site in such a world. */
     public static PlanResult result(World world, Scenario scenario) {
-        return Planner.plan(new PlanInput(LostSite.RICH, LostSite.SOURCE, look(world), "sha256:s", null), scenario);
+        return Planner.plan(new PlanInput(LostSite.RICH, LostSite.SOURCE, observe(world), "sha256:s", null), scenario);
     }
 
     public static Plan restore(String version) {
@@ -65,8 +65,8 @@ public final class AfterRecovery {
         return LostSite.planned(result(bridged(version), new Scenario.Return(new SiteName("us"))));
     }
 
-    public static ClusterSnapshot look(World world) {
-        ClusterSnapshot s = Projection.of(world, "STRETCH");
+    public static ClusterSnapshot observe(World world) {
+        ClusterSnapshot s = SnapshotProjection.of(world, "STRETCH");
         List<StreamState> streams = s.streams().stream()
                 .map(st ->
                         filled(st, Objects.requireNonNull(world.streams().get(new StreamId(st.account(), st.name())))))
@@ -85,12 +85,12 @@ public final class AfterRecovery {
                 "limits",
                 "{\"name\":\"" + s.name() + "\"}");
         // a member that comes back has what it had, as far as a plan could know
-        long known = s.now().copies().stream()
-                .mapToLong(StreamState.Copy::lastSequence)
-                .filter(n -> n != StreamGroup.Copy.UNSEEN.last())
+        long known = s.now().replicas().stream()
+                .mapToLong(StreamState.Replica::lastSequence)
+                .filter(n -> n != StreamGroup.Replica.UNKNOWN.lastSequence())
                 .max()
                 .orElse(1);
-        List<StreamState.Copy> copies = s.now().copies().stream()
+        List<StreamState.Replica> copies = s.now().replicas().stream()
                 .map(c -> copy(c.server(), Math.min(known, c.lastSequence())))
                 .toList();
         return new StreamState(
@@ -102,17 +102,17 @@ public final class AfterRecovery {
                 new StreamState.Now(s.now().leader(), copies));
     }
 
-    private static StreamState.Copy copy(ServerName server, long last) {
-        return new StreamState.Copy(server, last, last * 10, last == 0 ? 0 : 1, last);
+    private static StreamState.Replica copy(ServerName server, long last) {
+        return new StreamState.Replica(server, last, last * 10, last == 0 ? 0 : 1, last);
     }
 
     /** Returns a snapshot taken minutes later, when the meta leader has marked dead servers as offline. */
-    public static ClusterSnapshot later(World world) {
-        return later(look(world));
+    public static ClusterSnapshot observeLater(World world) {
+        return observeLater(observe(world));
     }
 
     /** Marks the dead servers of a snapshot as offline, as the meta leader does after some minutes. */
-    public static ClusterSnapshot later(ClusterSnapshot s) {
+    public static ClusterSnapshot observeLater(ClusterSnapshot s) {
         List<Member> members = s.meta().members().stream()
                 .map(m -> new Member(
                         m.name(),

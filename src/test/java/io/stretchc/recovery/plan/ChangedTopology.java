@@ -15,7 +15,7 @@ public final class ChangedTopology {
      * {@code us_9} instead of {@code us_2}, another role for {@code us_3}, and {@code moves} in another place with more
      * replicas, a limit for {@code foo}, and a new mirror.
      */
-    static final String TEXT = SilentServer.text("[us, emea]")
+    static final String TEXT = UnreachableServerFixtures.text("[us, emea]")
             .replaceFirst("  server_version: .*\n", "")
             .replace(
                     "{ name: us_2, ports: { client: 4221, cluster: 4241, monitor: 8221 }, tags: [\"ha:1\"] }",
@@ -34,7 +34,7 @@ public final class ChangedTopology {
     /** The cluster before the change, on this version. */
     public static World cluster(String version) {
         World world = World.healthy();
-        SilentServer.TOPOLOGY
+        UnreachableServerFixtures.TOPOLOGY
                 .backbone()
                 .servers()
                 .forEach(s -> world.server(s.name().text()).version = version);
@@ -53,7 +53,8 @@ public final class ChangedTopology {
     }
 
     public static PlanResult result(World world, Scenario.Converge converge) {
-        return Planner.plan(new PlanInput(TOPOLOGY, Topologies.source(TEXT), world.look(), "sha256:s", null), converge);
+        return Planner.plan(
+                new PlanInput(TOPOLOGY, Topologies.source(TEXT), world.snapshot(), "sha256:s", null), converge);
     }
 
     /** The change of these servers, which reload, and streams alone. */

@@ -31,7 +31,7 @@ final class ConnectedClustersTest {
     }
 
     private static PlanResult plan(World world, Scenario scenario) {
-        ClusterSnapshot seen = world.look();
+        ClusterSnapshot seen = world.snapshot();
         return Planner.plan(
                 new PlanInput(World.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), seen, "sha256:s", null), scenario);
     }
@@ -41,8 +41,8 @@ final class ConnectedClustersTest {
         ClusterStatus status = superCluster().claimedBy("apac_2").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(status.meta().live()).isEqualTo(9);
-        assertThat(status.meta().unknown()).isEmpty();
+        assertThat(status.meta().liveMembers()).isEqualTo(9);
+        assertThat(status.meta().undeclaredMembers()).isEmpty();
     }
 
     @Test
@@ -56,7 +56,7 @@ final class ConnectedClustersTest {
         World world = superCluster().killed("apac_3");
         var lost = new Scenario.Recover(new SiteName("apac_3"));
         PlanInput input = new PlanInput(
-                        World.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), world.look(), "sha256:s", null)
+                        World.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), world.snapshot(), "sha256:s", null)
                 .about(lost.site());
 
         PlanResult result = Planner.plan(input, lost);
@@ -70,10 +70,10 @@ final class ConnectedClustersTest {
         List<ServerName> three = List.of(name("us_1"), name("us_2"), name("us_3"));
 
         assertThat(StopCheck.findObstacles(
-                        World.TOPOLOGY, World.healthy().look(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
+                        World.TOPOLOGY, World.healthy().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .anyMatch(o -> o.subject().equals("meta group"));
         assertThat(StopCheck.findObstacles(
-                        World.TOPOLOGY, superCluster().look(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
+                        World.TOPOLOGY, superCluster().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .noneMatch(o -> o.subject().equals("meta group"));
     }
 
@@ -88,7 +88,7 @@ final class ConnectedClustersTest {
         assertThat(plan.steps()).noneMatch(s -> s.id().text().contains("apac"));
         assertThat(Simulator.prove(
                                 io.stretchc.recovery.simulate.World.of(
-                                        superCluster().look(), World.TOPOLOGY),
+                                        superCluster().snapshot(), World.TOPOLOGY),
                                 plan)
                         .violations())
                 .isEmpty();
@@ -103,10 +103,10 @@ final class ConnectedClustersTest {
         Plan plan = LostSite.planned(plan(world, change));
 
         assertThat(plan.steps()).noneMatch(s -> s.id().text().contains("apac"));
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(world.look(), null, null))
+        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(world.snapshot(), null, null))
                 .isEmpty();
         assertThat(new PlannedEnd(World.TOPOLOGY, plan)
-                        .broken(world.killed("us_3").look(), null, null))
+                        .broken(world.killed("us_3").snapshot(), null, null))
                 .anyMatch(b -> b.startsWith("IV103"));
         assertThat(plan(superCluster().killed("apac_1", "apac_2", "apac_3", "us_3"), change))
                 .isInstanceOf(PlanResult.Refused.class);
@@ -121,7 +121,7 @@ final class ConnectedClustersTest {
 
     @Test
     void leafClusterWithSameServerNamesHasItsOwnMetaGroup() {
-        ClusterSnapshot seen = World.healthy().killed("us_3").look();
+        ClusterSnapshot seen = World.healthy().killed("us_3").snapshot();
         var servers = new ArrayList<>(seen.servers());
         ServerState like = servers.get(0);
         servers.add(new ServerState(

@@ -57,7 +57,7 @@ public final class LostSite {
                     """));
 
     /** The topology in which the servers that are lost together form a site. */
-    public static final ResolvedTopology APART = FailureScope.in(WHOLE, SCATTERED);
+    public static final ResolvedTopology APART = FailureScope.regroupIfKnown(WHOLE, SCATTERED);
 
     public static final Plan.Source SOURCE = Topologies.source(TEXT);
 
@@ -65,11 +65,11 @@ public final class LostSite {
 
     /** Returns a cluster with streams of every impact, after all servers of {@code us} were killed. */
     public static World of(String version) {
-        return whole(version).killed("us_1", "us_2", "us_3").leaderless();
+        return beforeLoss(version).killed("us_1", "us_2", "us_3").leaderless();
     }
 
     /** Returns the cluster of {@link #of} before the loss. */
-    public static World whole(String version) {
+    public static World beforeLoss(String version) {
         World world = World.healthy();
         var em2 = new World.Stream("emea_2", "emea_3", "us_3");
         em2.placement = List.of("ha:2");
@@ -129,12 +129,12 @@ public final class LostSite {
 
     /** Returns the cluster of {@link #of} as a state of the simulator. */
     public static io.stretchc.recovery.simulate.World world(String version) {
-        return io.stretchc.recovery.simulate.World.of(of(version).look(), RICH);
+        return io.stretchc.recovery.simulate.World.of(of(version).snapshot(), RICH);
     }
 
     public static PlanResult result(
             World world, ResolvedTopology topology, Scenario scenario, @Nullable Technique technique) {
-        return Planner.plan(new PlanInput(topology, SOURCE, world.look(), "sha256:s", technique), scenario);
+        return Planner.plan(new PlanInput(topology, SOURCE, world.snapshot(), "sha256:s", technique), scenario);
     }
 
     /** A backup of {@code usr3}, of which no copy is left. */
@@ -147,7 +147,7 @@ public final class LostSite {
     }
 
     public static PlanResult recover(String version, Map<StreamId, Backup> kept) {
-        return recover(of(version).look(), kept);
+        return recover(of(version).snapshot(), kept);
     }
 
     public static PlanResult recover(ClusterSnapshot seen, Map<StreamId, Backup> kept) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.Contradiction;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.SnapshotConsistency;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
@@ -82,12 +82,12 @@ public class OddSnapshotsTest {
         if (seed % 5 == 0) {
             world.server("us_3").version = VERSIONS.get((version + 1) % VERSIONS.size());
         }
-        return new Oddity(random).of(world.look());
+        return new Oddity(random).of(world.snapshot());
     }
 
     private static void check(long seed) {
         ClusterSnapshot odd = odd(seed);
-        if (Contradiction.in(odd).isPresent()) {
+        if (SnapshotConsistency.findContradiction(odd).isPresent()) {
             return; // it is not read
         }
         for (Scenario scenario : SCENARIOS) {
@@ -101,7 +101,7 @@ public class OddSnapshotsTest {
             } else if (result instanceof PlanResult.Refused refused) {
                 assertThat(refused.reasons())
                         .isNotEmpty()
-                        .allSatisfy(r -> assertThat(r.wayOut()).isNotEmpty());
+                        .allSatisfy(r -> assertThat(r.remedy()).isNotEmpty());
             }
         }
     }
@@ -148,7 +148,7 @@ public class OddSnapshotsTest {
                             .append(" led by ")
                             .append(s.now().leader())
                             .append(", copies ")
-                            .append(s.now().copies().stream()
+                            .append(s.now().replicas().stream()
                                     .map(c -> c.server() + ":" + c.lastSequence())
                                     .toList()));
             return text.toString();
@@ -271,7 +271,7 @@ public class OddSnapshotsTest {
                                             server.equals(s.now().leader())
                                                     ? null
                                                     : s.now().leader(),
-                                            s.now().copies().stream()
+                                            s.now().replicas().stream()
                                                     .filter(c -> !c.server().equals(server))
                                                     .toList())))
                             .toList());
@@ -317,7 +317,7 @@ public class OddSnapshotsTest {
                     .map(ServerName::new)
                     .toList();
             var members = new ArrayList<>(s.members());
-            var copies = new ArrayList<>(s.now().copies());
+            var copies = new ArrayList<>(s.now().replicas());
             StreamConfig config = s.config();
             ServerName leader = s.now().leader();
             switch (random.nextInt(8)) {
@@ -344,16 +344,16 @@ public class OddSnapshotsTest {
                 case 2 -> leader = null;
                 case 3 -> {
                     if (!copies.isEmpty()) {
-                        StreamState.Copy c = copies.remove(random.nextInt(copies.size()));
+                        StreamState.Replica c = copies.remove(random.nextInt(copies.size()));
                         leader = c.server().equals(leader) ? null : leader;
                     }
                 }
                 case 4 -> {
                     if (!copies.isEmpty()) {
                         int at = random.nextInt(copies.size());
-                        StreamState.Copy c = copies.get(at);
+                        StreamState.Replica c = copies.get(at);
                         long last = random.nextInt(10);
-                        copies.set(at, new StreamState.Copy(c.server(), last, 0, last == 0 ? 0 : 1, last));
+                        copies.set(at, new StreamState.Replica(c.server(), last, 0, last == 0 ? 0 : 1, last));
                     }
                 }
                 case 5 ->

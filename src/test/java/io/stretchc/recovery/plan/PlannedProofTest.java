@@ -42,11 +42,11 @@ class PlannedProofTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.5", "2.15.1"})
     void everyPrefixOfRefillKeepsSafetyRules(String version) {
-        proved(SilentServer.blankLeader(version), SilentServer.refill(version));
+        proved(UnreachableServerFixtures.blankLeader(version), UnreachableServerFixtures.refill(version));
     }
 
     private static World seen(World world) {
-        return World.of(AfterRecovery.look(world), LostSite.RICH);
+        return World.of(AfterRecovery.observe(world), LostSite.RICH);
     }
 
     private static void proved(World start, Plan plan) {

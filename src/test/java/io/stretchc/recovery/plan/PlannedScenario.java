@@ -48,48 +48,60 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             case "recover-anew" -> {
                 var seen = LostSite.withoutFoo(version);
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, new Scenario.Recover(US), null));
-                yield new PlannedScenario(word, World.of(seen.look(), LostSite.RICH), LostSite.RICH, plan);
+                yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan);
             }
             case "recover-backup" -> lost(word, version, LostSite.recoverFromBackup(version));
             case "recover-scattered" -> {
                 var seen = LostSite.scattered(version);
                 var scenario = new Scenario.Recover(LostSite.SCATTERED);
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.APART, scenario, null));
-                yield new PlannedScenario(word, World.of(seen.look(), LostSite.APART), LostSite.APART, plan);
+                yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.APART), LostSite.APART, plan);
             }
             case "recover-copied" -> {
                 var seen = LostSite.copied(version);
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, new Scenario.Recover(US), null));
-                yield new PlannedScenario(word, World.of(seen.look(), LostSite.RICH), LostSite.RICH, plan);
+                yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan);
             }
             case "recover-scaled" -> {
                 var seen = LostSite.five(version);
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, new Scenario.Recover(US), null));
-                yield new PlannedScenario(word, World.of(seen.look(), LostSite.RICH), LostSite.RICH, plan);
+                yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan);
             }
             case "bridge" -> lost(word, version, LostSite.planned(bridge(version)));
             case "restore" -> after(word, AfterRecovery.recovered(version), new Scenario.Restore(US));
             case "restore-same-names" -> after(word, AfterRecovery.recovered(version), new Scenario.Restore(US, true));
             case "return" -> after(word, left(version), new Scenario.Return(US));
             case "readmit" -> {
-                World seen = World.of(Former.removed(version, "us_1").look(), LostSite.RICH);
+                World seen = World.of(StalePeerFixtures.removed(version, "us_1").snapshot(), LostSite.RICH);
                 World start = with(seen, seen.reserves(), List.of(new ServerName("us_1")));
-                yield new PlannedScenario(word, start, LostSite.RICH, Former.readmit(version));
+                yield new PlannedScenario(word, start, LostSite.RICH, StalePeerFixtures.readmit(version));
             }
             case "purge" ->
                 new PlannedScenario(
                         word,
-                        World.of(Former.traces(version).look(), LostSite.RICH),
+                        World.of(StalePeerFixtures.traces(version).snapshot(), LostSite.RICH),
                         LostSite.RICH,
-                        Former.purge(version));
-            case "fallback" -> silent(word, SilentServer.world(version, "us_2"), SilentServer.fallback(version));
-            case "fallback-undo" -> silent(word, SilentServer.back(version), SilentServer.undo(version));
-            case "replace" -> silent(word, SilentServer.world(version, "us_2"), SilentServer.replace(version));
-            case "home" -> silent(word, SilentServer.back(version), SilentServer.home(version));
-            case "refill" -> silent(word, SilentServer.blankLeader(version), SilentServer.refill(version));
-            case "upgrade" -> silent(word, SilentServer.world(version), SilentServer.upgrade(version));
+                        StalePeerFixtures.purge(version));
+            case "fallback" ->
+                silent(
+                        word,
+                        UnreachableServerFixtures.world(version, "us_2"),
+                        UnreachableServerFixtures.fallback(version));
+            case "fallback-undo" ->
+                silent(word, UnreachableServerFixtures.back(version), UnreachableServerFixtures.undo(version));
+            case "replace" ->
+                silent(
+                        word,
+                        UnreachableServerFixtures.world(version, "us_2"),
+                        UnreachableServerFixtures.replace(version));
+            case "home" ->
+                silent(word, UnreachableServerFixtures.back(version), UnreachableServerFixtures.home(version));
+            case "refill" ->
+                silent(word, UnreachableServerFixtures.blankLeader(version), UnreachableServerFixtures.refill(version));
+            case "upgrade" ->
+                silent(word, UnreachableServerFixtures.world(version), UnreachableServerFixtures.upgrade(version));
             case "converge" -> {
-                var seen = ChangedTopology.cluster(version).look();
+                var seen = ChangedTopology.cluster(version).snapshot();
                 yield new PlannedScenario(
                         word,
                         World.of(seen, ChangedTopology.TOPOLOGY),
@@ -97,11 +109,11 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
                         ChangedTopology.plan(version));
             }
             case "evacuate" -> {
-                var seen = LostSite.whole(version);
+                var seen = LostSite.beforeLoss(version);
                 var scenario = new Scenario.Evacuate(
                         List.of(new ServerName("us_1"), new ServerName("us_2"), new ServerName("us_3")));
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, scenario, null));
-                yield new PlannedScenario(word, World.of(seen.look(), LostSite.RICH), LostSite.RICH, plan);
+                yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan);
             }
             default -> throw new IllegalArgumentException(word);
         };
@@ -130,12 +142,12 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
 
     /** A plan may count on the servers that the topology has, those too in whose place stand-ins run. */
     public static World counting(World world, ResolvedTopology topology) {
-        List<Node> reserves = World.of(AfterRecovery.look(world), topology).reserves();
+        List<Node> reserves = World.of(AfterRecovery.observe(world), topology).reserves();
         return with(world, reserves, world.removed());
     }
 
     private static PlannedScenario silent(String word, World world, Plan plan) {
-        return new PlannedScenario(word, world, SilentServer.TOPOLOGY, plan);
+        return new PlannedScenario(word, world, UnreachableServerFixtures.TOPOLOGY, plan);
     }
 
     private static World with(World w, List<Node> reserves, Collection<ServerName> removed) {

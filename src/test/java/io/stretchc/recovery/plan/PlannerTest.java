@@ -12,22 +12,22 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.LossEntry.Fate;
+import io.stretchc.recovery.plan.LossEntry.Impact;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
-import io.stretchc.recovery.steps.MetaCondition.NoMetaLeader;
+import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderKnown;
 import io.stretchc.recovery.steps.Risk;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.RecreateStream;
-import io.stretchc.recovery.steps.StreamCondition.NothingHeld;
-import io.stretchc.recovery.steps.StreamCondition.StreamOff;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
+import io.stretchc.recovery.steps.StreamCondition.StreamNeverWritten;
+import io.stretchc.recovery.steps.StreamCondition.StreamNotOnServers;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Technique;
 import java.util.List;
@@ -116,18 +116,20 @@ class PlannerTest {
                         "lead-meta",
                         "verify");
         assertThat(plan.warnings()).anyMatch(w -> w.contains("EMPTY"));
-        assertThat(loss(plan, "usr3").why()).contains("EMPTY");
+        assertThat(loss(plan, "usr3").reason()).contains("EMPTY");
     }
 
     @Test
     void standInStartsOnlyIfAllSurvivorsAreReachable() {
         Plan plan = LostSite.recover("2.12.15");
 
-        assertThat(plan.steps()).filteredOn(s -> s.action().starts() != null).allSatisfy(s -> {
-            assertThat(s.risk()).isEqualTo(Risk.IRREVERSIBLE);
-            assertThat(s.before()).contains(new Answering(names("emea_1", "emea_2", "emea_3")));
-            assertThat(((StartServer) s.action()).role()).isEqualTo(Role.STAND_IN);
-        });
+        assertThat(plan.steps())
+                .filteredOn(s -> s.action().startedServer() != null)
+                .allSatisfy(s -> {
+                    assertThat(s.risk()).isEqualTo(Risk.IRREVERSIBLE);
+                    assertThat(s.before()).contains(new JetStreamEnabled(names("emea_1", "emea_2", "emea_3")));
+                    assertThat(((StartServer) s.action()).role()).isEqualTo(Role.STAND_IN);
+                });
     }
 
     @Test
@@ -152,7 +154,7 @@ class PlannerTest {
                         "verify");
         Step rescue = step(plan, "rescue");
         assertThat(rescue.action()).isEqualTo(new RescueQuorum(3));
-        assertThat(rescue.before()).contains(new NoMetaLeader());
+        assertThat(rescue.before()).contains(new NoMetaLeaderKnown());
     }
 
     /** A surviving leader keeps its claim for some seconds after it lost its followers. */
@@ -170,10 +172,10 @@ class PlannerTest {
     void lossReportListsSurvivingReplicasOfEachStream() {
         Plan plan = LostSite.recover("2.10.27");
 
-        assertThat(loss(plan, "foo").fate()).isEqualTo(Fate.ONE_COPY_ALIVE);
+        assertThat(loss(plan, "foo").impact()).isEqualTo(Impact.ONE_COPY_ALIVE);
         assertThat(loss(plan, "foo").lastSequence()).isEqualTo(5);
-        assertThat(loss(plan, "em2").fate()).isEqualTo(Fate.MAJORITY_ALIVE);
-        assertThat(loss(plan, "usr3").fate()).isEqualTo(Fate.NONE_ALIVE);
+        assertThat(loss(plan, "em2").impact()).isEqualTo(Impact.MAJORITY_ALIVE);
+        assertThat(loss(plan, "usr3").impact()).isEqualTo(Impact.NONE_ALIVE);
         assertThat(plan.losses()).noneMatch(l -> l.stream().equals("r1em"));
     }
 
@@ -209,8 +211,8 @@ class PlannerTest {
                 .isEqualTo(new MoveStream(new StreamId("APP", "foo"), List.of("dc:2")));
         assertThat(step(plan, "await-APP-foo").after())
                 .contains(
-                        new StreamWhole(new StreamId("APP", "foo"), 3, 5),
-                        new StreamOff(new StreamId("APP", "foo"), names("us_1", "us_2")));
+                        new StreamFullyReplicated(new StreamId("APP", "foo"), 3, 5),
+                        new StreamNotOnServers(new StreamId("APP", "foo"), names("us_1", "us_2")));
     }
 
     @Test
@@ -242,8 +244,8 @@ class PlannerTest {
         assertThat(refusals).singleElement().satisfies(r -> {
             assertThat(r.reason()).isEqualTo(Reason.RESERVES_MISSING);
             assertThat(r.serversWithoutStandIn()).extracting(ServerName::text).containsExactly("us_1", "us_2", "us_3");
-            assertThat(r.sentence()).contains("`us_1`, `us_2`, `us_3`");
-            assertThat(r.wayOut()).contains("stretchc arbiter TOPOLOGY --site emea");
+            assertThat(r.problem()).contains("`us_1`, `us_2`, `us_3`");
+            assertThat(r.remedy()).contains("stretchc arbiter TOPOLOGY --site emea");
         });
         assertThat(LostSite.refused(LostSite.result(LostSite.of("2.12.8"), World.TOPOLOGY, RECOVER, null)))
                 .singleElement()
@@ -333,8 +335,9 @@ class PlannerTest {
 
         assertThat(LostSite.result(world, LostSite.RICH, new Scenario.Bridge(new SiteName("emea")), null))
                 .isInstanceOf(PlanResult.Refused.class);
-        World emea =
-                LostSite.of("2.10.27").counting(3, "emea_1", "emea_2", "emea_3").claimedBy("emea_1");
+        World emea = LostSite.of("2.10.27")
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
+                .claimedBy("emea_1");
         assertThat(LostSite.result(emea, LostSite.RICH, BRIDGE, null)).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
@@ -342,7 +345,7 @@ class PlannerTest {
     void interruptedRecoveryIsReplannedFromCurrentState() {
         World world = LostSite.of("2.10.27")
                 .started("emea_4")
-                .counting(6, "emea_1", "emea_2", "emea_3", "emea_4", "us_2", "us_3")
+                .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "emea_4", "us_2", "us_3")
                 .claimedBy("emea_4");
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
@@ -361,7 +364,8 @@ class PlannerTest {
 
         assertThat(step(plan, "recreate-APP-foo").action())
                 .isEqualTo(new RecreateStream(new StreamId("APP", "foo"), List.of("dc:2")));
-        assertThat(step(plan, "recreate-APP-foo").before()).contains(new NothingHeld(new StreamId("APP", "foo")));
+        assertThat(step(plan, "recreate-APP-foo").before())
+                .contains(new StreamNeverWritten(new StreamId("APP", "foo")));
 
         world.killed("emea_3");
         assertThat(LostSite.result(world, LostSite.RICH, RECOVER, null).toString())
@@ -371,7 +375,7 @@ class PlannerTest {
     /** The credentials decide whether a stream without replicas is listed, but the plan must not depend on that. */
     @Test
     void lostDeclaredStreamIsTreatedAlikeWhetherListedOrNot() {
-        ClusterSnapshot listed = LostSite.withoutFoo("2.15.3").look();
+        ClusterSnapshot listed = LostSite.withoutFoo("2.15.3").snapshot();
         List<StreamState> others =
                 listed.streams().stream().filter(s -> !s.name().equals("foo")).toList();
         var nothing = new StreamConfig(0, null, List.of(), List.of(), "", "", "{}");
@@ -402,7 +406,7 @@ class PlannerTest {
     private static String why(Plan plan, String stream) {
         return plan.losses().stream()
                 .filter(l -> l.stream().equals(stream))
-                .map(LossEntry::why)
+                .map(LossEntry::reason)
                 .collect(java.util.stream.Collectors.joining());
     }
 
@@ -421,12 +425,12 @@ class PlannerTest {
     @Test
     void streamWhoseOnlyHolderIsUnreachableElsewhereIsNotRefilled() {
         World world = withOrders("2.10.27", "us_1", "us_2", "emea_3").killed("emea_3");
-        world.counting(3, "emea_1", "emea_2", "us_1").claimedBy("emea_1");
+        world.withMetaMembers(3, "emea_1", "emea_2", "us_1").claimedBy("emea_1");
 
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, RECOVER, null)))
                 .anyMatch(r -> r.reason() == Refusal.Reason.SURVIVORS_MISSING
-                        && r.sentence().contains("`orders`")
-                        && r.wayOut().equals("Start `emea_3` first."));
+                        && r.problem().contains("`orders`")
+                        && r.remedy().equals("Start `emea_3` first."));
     }
 
     @Test
@@ -448,7 +452,7 @@ class PlannerTest {
             stream.messages.remove("us_2");
             world.with("s" + i, stream);
         }
-        var snapshot = new PlanInput(LostSite.RICH, new Plan.Source("t.yaml", "t"), world.look(), "s", null);
+        var snapshot = new PlanInput(LostSite.RICH, new Plan.Source("t.yaml", "t"), world.snapshot(), "s", null);
 
         Plan plan = LostSite.planned(Planner.plan(snapshot, RECOVER));
 
@@ -464,7 +468,7 @@ class PlannerTest {
 
         Plan plan = LostSite.planned(LostSite.result(LostSite.of("2.10.27"), topology, RECOVER, null));
 
-        assertThat(step(plan, "start-emea_4").byHand().expect())
+        assertThat(step(plan, "start-emea_4").byHand().instructions())
                 .contains(
                         "put `app.conf`, `secrets` into OUT/STRETCH, beside `accounts.conf`; then start `nats-server -c");
     }
@@ -508,8 +512,10 @@ class PlannerTest {
         ResolvedTopology one = Topologies.resolve(elsewhere);
         ResolvedTopology two = Topologies.resolve(
                 elsewhere.replace("    arbiters:\n      - { name: us_4", more.formatted("us", "us")));
-        World world =
-                World.healthy().killed("us_1", "us_2", "us_3").leaderless().counting(6); // as in earlier snapshots
+        World world = World.healthy()
+                .killed("us_1", "us_2", "us_3")
+                .leaderless()
+                .withMetaMembers(6); // as in earlier snapshots
         world.stream("foo").leader = null;
 
         Plan plan = LostSite.planned(LostSite.result(world, one, RECOVER, null));
@@ -521,8 +527,8 @@ class PlannerTest {
                 .extracting(Refusal::reason)
                 .containsExactly(Reason.MEMBERS_UNCLEAR);
         var named = new SiteName("us_1,us_2,us_3");
-        assertThat(LostSite.ids(LostSite.planned(
-                        LostSite.result(world, FailureScope.in(two, named), new Scenario.Recover(named), null))))
+        assertThat(LostSite.ids(LostSite.planned(LostSite.result(
+                        world, FailureScope.regroupIfKnown(two, named), new Scenario.Recover(named), null))))
                 .contains("start-emea_4", "remove-us_3")
                 .doesNotContain("remove-us_9");
     }
@@ -531,7 +537,7 @@ class PlannerTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17"})
     void arbiterThatHoldsMessagesLeavesLast(String version) {
-        World world = LostSite.whole(version).joined("emea_4");
+        World world = LostSite.beforeLoss(version).joined("emea_4");
         world.server("emea_4").version = version;
         var made = new World.Stream("emea_4", "emea_2", "us_1");
         made.placement = List.of();
@@ -541,7 +547,7 @@ class PlannerTest {
                 LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
 
         assertThat(LostSite.ids(plan)).containsSubsequence("remove-us_3", "await-APP-made", "remove-emea_4");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
@@ -564,7 +570,7 @@ class PlannerTest {
         assertThat(plan.steps())
                 .filteredOn(s -> s.action() instanceof CopyStores)
                 .singleElement()
-                .satisfies(s -> assertThat(s.action().copies()).contains(new ServerName("emea_1")));
+                .satisfies(s -> assertThat(s.action().serversToCopy()).contains(new ServerName("emea_1")));
         assertThat(plan.losses())
                 .filteredOn(l -> l.stream().equals("moved"))
                 .singleElement()

@@ -11,9 +11,9 @@ class RefusalTest {
         var refusal =
                 new Refusal(Refusal.Reason.TECHNIQUE, "No.", "Type `stretchc plan --lost us`, or `nats server ls`.");
 
-        Refusal once = refusal.typed("prod.yaml");
+        Refusal once = refusal.withCommandArguments("prod.yaml");
 
-        assertThat(once.wayOut()).isEqualTo("Type `stretchc plan --lost us prod.yaml`, or `nats server ls`.");
-        assertThat(once.typed("prod.yaml")).isEqualTo(once);
+        assertThat(once.remedy()).isEqualTo("Type `stretchc plan --lost us prod.yaml`, or `nats server ls`.");
+        assertThat(once.withCommandArguments("prod.yaml")).isEqualTo(once);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CheckContext;
-import io.stretchc.cluster.status.Configurations;
+import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Expectation;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -14,7 +14,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.simulate.Simulator;
-import io.stretchc.recovery.steps.MetaCondition.KnownDead;
+import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -47,8 +47,8 @@ class ScaledStreamsTest {
         assertThat(LostSite.ids(plan)).containsSubsequence("scale-APP-five", "remove-us_1", "scale-APP-five~2");
         Step first = plan.steps().get(LostSite.ids(plan).indexOf("scale-APP-five"));
         assertThat(first.before())
-                .contains(
-                        new KnownDead(List.of(new ServerName("us_1"), new ServerName("us_2"), new ServerName("us_3"))));
+                .contains(new ReportedOffline(
+                        List.of(new ServerName("us_1"), new ServerName("us_2"), new ServerName("us_3"))));
     }
 
     /** A moving stream accepts no other placement (400/10124), so only scaling drops its lost peer. */
@@ -66,7 +66,7 @@ class ScaledStreamsTest {
         assertThat(steps(plan, "scale-APP-one"))
                 .containsExactly(
                         "Scale the stream one of APP to 2 replicas", "Scale the stream one of APP to 1 replica");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
@@ -89,7 +89,7 @@ class ScaledStreamsTest {
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null));
 
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
@@ -113,14 +113,14 @@ class ScaledStreamsTest {
         ResolvedTopology topology = Topologies.resolve(LostSite.TEXT.replace(
                 "  - { for: us_3,",
                 "  - { for: us_4, ports: { client: 4240, cluster: 4260, monitor: 8240 } }\n      - { for: us_3,"));
-        World lost = LostSite.whole(version)
+        World lost = LostSite.beforeLoss(version)
                 .joined("us_4")
                 .killed("us_1", "us_2", "us_3", "us_4")
                 .leaderless();
         Plan recover = LostSite.planned(LostSite.result(lost, topology, new Scenario.Recover(US), null));
         assertThat(LostSite.ids(recover)).contains("start-us_4");
-        var after = AfterRecovery.after(io.stretchc.recovery.simulate.World.of(lost.look(), topology), recover);
-        ClusterSnapshot seen = AfterRecovery.look(after);
+        var after = AfterRecovery.after(io.stretchc.recovery.simulate.World.of(lost.snapshot(), topology), recover);
+        ClusterSnapshot seen = AfterRecovery.observe(after);
 
         Plan back = LostSite.planned(Planner.plan(
                 new PlanInput(topology, LostSite.SOURCE, seen, "sha256:s", null), new Scenario.Restore(US, true)));
@@ -133,7 +133,7 @@ class ScaledStreamsTest {
 
     @Test
     void scaledDownStreamIsScaledBackByRestore() {
-        World world = Former.removed("2.10.27", "us_1", "us_2", "us_3");
+        World world = StalePeerFixtures.removed("2.10.27", "us_1", "us_2", "us_3");
         world.stream("foo").replicas = 1;
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Restore(US), null));
@@ -150,15 +150,15 @@ class ScaledStreamsTest {
                 ",\"metadata\":{\"stretchc.former_replicas\":\"3\",\"stretchc.given_replicas\":\"2\"},\"num_replicas\":2";
         World world = World.healthy().with("bar", bar);
 
-        assertThat(Expectation.HOME.broken(
-                        new CheckContext(LostSite.RICH, world.look(), null, null, Configurations.UNKNOWN)))
+        assertThat(Expectation.FULLY_CONVERGED.describeViolations(
+                        new CheckContext(LostSite.RICH, world.snapshot(), null, null, ConfigComparison.UNKNOWN)))
                 .containsExactly(
                         "IV205 Streams have the configuration that belongs to them: stream APP/bar: A plan scaled"
                                 + " the stream from 3 to 2 replicas. `stretchc plan` scales it back once enough servers run.");
         Plan plan =
                 LostSite.planned(LostSite.result(world, LostSite.RICH, LostSite.change(List.of(), List.of()), null));
         assertThat(steps(plan, "scale-")).containsExactly("Scale the stream bar of APP to 3 replicas");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
@@ -183,7 +183,7 @@ class ScaledStreamsTest {
     /** From 2.15 on its missing replicas come by themselves, and one of them is to lead. */
     @Test
     void leaderMovesHomeToReplicasThatAreInitiallyMissing() {
-        World world = Former.removed("2.15.3", "us_1", "us_2", "us_3");
+        World world = StalePeerFixtures.removed("2.15.3", "us_1", "us_2", "us_3");
         world.stream("foo").members.add("emea_2");
         world.stream("foo").messages.put("emea_2", 5L);
         ResolvedTopology topology =
@@ -218,7 +218,7 @@ class ScaledStreamsTest {
         var gone = new SiteName("us_1,us_2,us_3");
 
         PlanResult result = LostSite.result(
-                LostSite.of("2.10.27"), FailureScope.withUndeclared(left, gone), new Scenario.Recover(gone), null);
+                LostSite.of("2.10.27"), FailureScope.regroup(left, gone), new Scenario.Recover(gone), null);
 
         assertThat(LostSite.ids(LostSite.planned(result))).contains("remove-us_1", "remove-us_2", "remove-us_3");
     }
@@ -228,10 +228,7 @@ class ScaledStreamsTest {
         var wrong = new SiteName("uss");
 
         PlanResult result = LostSite.result(
-                LostSite.of("2.15.3"),
-                FailureScope.withUndeclared(LostSite.RICH, wrong),
-                new Scenario.Recover(wrong),
-                null);
+                LostSite.of("2.15.3"), FailureScope.regroup(LostSite.RICH, wrong), new Scenario.Recover(wrong), null);
 
         assertThat(LostSite.refused(result)).extracting(Refusal::reason).containsExactly(Refusal.Reason.UNKNOWN_SITE);
     }
@@ -247,7 +244,7 @@ class ScaledStreamsTest {
             assertThat(steps(plan, "scale-"))
                     .containsExactly(
                             "Scale the stream two of APP to 3 replicas", "Scale the stream two of APP to 2 replicas");
-            assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), World.TOPOLOGY), plan)
+            assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
                             .violations())
                     .isEmpty();
         }
@@ -260,7 +257,7 @@ class ScaledStreamsTest {
 
         assertThat(LostSite.refused(LostSite.result(world, World.TOPOLOGY, UPGRADE, null)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.sentence()).contains("`two` of `APP` has two replicas"));
+                .satisfies(r -> assertThat(r.problem()).contains("`two` of `APP` has two replicas"));
     }
 
     /** The dead members still count for the quorum, so the meta group needs all remaining ones. */

@@ -164,7 +164,7 @@ public final class SmallClusters {
                     new StreamState.Now(
                             led ? new ServerName(holders.get(0)) : null,
                             holders.stream()
-                                    .map(h -> new StreamState.Copy(new ServerName(h), 5, 50, 1, 5))
+                                    .map(h -> new StreamState.Replica(new ServerName(h), 5, 50, 1, 5))
                                     .toList())));
         }
         return new ClusterSnapshot("STRETCH", "hub", servers, meta, seen, List.of());

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.recovery.plan.context.PlanPreconditions;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import org.junit.jupiter.api.Test;
 
 class UnknownSettingsTest {
@@ -21,10 +23,10 @@ class UnknownSettingsTest {
         world.server("a2").version = "2.15.4";
         world.server("a3").version = "2.15.3";
         var context =
-                new PlanningContext(new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:0", null), null);
+                new PlanningContext(new PlanInput(topology, LostSite.SOURCE, world.snapshot(), "sha256:0", null), null);
 
         assertThat(PlanPreconditions.refusals(PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS, context))
                 .singleElement()
-                .satisfies(r -> assertThat(r.sentence()).contains("`a3` would not start", "`max_connect_line`"));
+                .satisfies(r -> assertThat(r.problem()).contains("`a3` would not start", "`max_connect_line`"));
     }
 }

@@ -68,13 +68,13 @@ class WeakenedConditionsTest {
             for (Step step : scenario.plan().steps()) {
                 assertThat(holds(scenario, step, List.of()))
                         .as("%s, %s", scenario.word(), step.id())
-                        .isEqualTo(step.action().evidence() != Action.Evidence.REPLY);
+                        .isEqualTo(step.action().completionEvidence() != Action.CompletionEvidence.REPLY);
             }
         }
     }
 
     private static boolean holds(PlannedScenario scenario, Step step, List<Condition> after) {
-        Plan weaker = Altered.steps(scenario.plan(), s -> s.equals(step) ? Altered.after(s, after) : s);
+        Plan weaker = AlteredPlans.steps(scenario.plan(), s -> s.equals(step) ? AlteredPlans.after(s, after) : s);
         return Simulator.prove(scenario.start(), weaker).holds();
     }
 

@@ -10,7 +10,7 @@ import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.codec.Samples;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.Action.Evidence;
+import io.stretchc.recovery.steps.Action.CompletionEvidence;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,9 @@ class ActionCallsTest {
     @ParameterizedTest
     @MethodSource("actions")
     void everyActionHasACallUnlessItOnlyWaitsOrVerifies(Action action) {
-        boolean nothing =
-                action.is(WAITS) || action.evidence() == Evidence.WORD || action.evidence() == Evidence.INVARIANTS;
+        boolean nothing = action.is(WAITS)
+                || action.completionEvidence() == CompletionEvidence.OPERATOR_CONFIRMATION
+                || action.completionEvidence() == CompletionEvidence.INVARIANTS;
 
         Optional<Call> call = action.accept(actionCalls());
 
@@ -53,7 +54,7 @@ class ActionCallsTest {
                 List.of(declared),
                 Map.of(),
                 Set.of(),
-                world.look(),
+                world.snapshot(),
                 () -> {});
     }
 

@@ -68,7 +68,7 @@ class ConsumerRepairsTest {
         ConsumerRepairs first = startRun(account);
         first.rescale(FOO, CONSUMERS).making().make();
         assertThat(first.isPending(FOO)).isTrue();
-        ClusterSnapshot healthy = World.healthy().look();
+        ClusterSnapshot healthy = World.healthy().snapshot();
         StreamState foo = FOO.in(healthy).orElseThrow();
         String scaledDown = CONSUMERS.get(0).json().replace(":3}", ":1}");
         var consumer = new ConsumerState("billing", true, 1, scaledDown, List.of(), null);
@@ -88,7 +88,7 @@ class ConsumerRepairsTest {
         startRun(account).recreate(FOO, CONSUMERS).making().make();
 
         Call.Reply reply = startRun(account)
-                .finishRecreation(FOO, World.healthy().look())
+                .finishRecreation(FOO, World.healthy().snapshot())
                 .orElseThrow()
                 .making()
                 .make();
@@ -125,11 +125,11 @@ class ConsumerRepairsTest {
         world.stream("foo").consumerReplicas = 1;
         Set<ServerName> lost = Set.of(new ServerName("us_2"));
 
-        assertThat(ConsumerRepairs.findLost(FOO, world.look(), lost))
+        assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), lost))
                 .extracting(ConsumerState::name)
                 .containsExactly("dur");
-        assertThat(ConsumerRepairs.findLost(FOO, world.look(), Set.of())).isEmpty();
+        assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), Set.of())).isEmpty();
         world.stream("foo").consumerReplicas = 3;
-        assertThat(ConsumerRepairs.findLost(FOO, world.look(), lost)).isEmpty();
+        assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), lost)).isEmpty();
     }
 }

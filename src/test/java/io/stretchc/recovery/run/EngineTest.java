@@ -420,7 +420,7 @@ class EngineTest {
         }
         Plan plan =
                 LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
-        var start = io.stretchc.recovery.simulate.World.of(world.look(), LostSite.RICH);
+        var start = io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH);
         var run = new SimulatedRun(new PlannedScenario("recover", start, LostSite.RICH, plan));
         run.moves = moves;
         return run;
@@ -608,11 +608,11 @@ class EngineTest {
     void aStreamWithAStalledReplicaGetsAnotherLeader() throws Exception {
         var run = SimulatedRun.of("upgrade", "2.14.10");
         Step first = run.scenario().plan().steps().stream()
-                .filter(snapshot -> snapshot.action().restarts() != null)
+                .filter(snapshot -> snapshot.action().restartedServer() != null)
                 .findFirst()
                 .orElseThrow();
         run.runUntil(first.id().text());
-        ServerName upgraded = Objects.requireNonNull(first.action().restarts());
+        ServerName upgraded = Objects.requireNonNull(first.action().restartedServer());
         run.cluster().snapshotFilter = snapshot ->
                 hasRepair(run, RepairKind.REPLACE_STALLED_LEADER) ? snapshot : withStalledReplicas(snapshot, upgraded);
 
@@ -633,7 +633,7 @@ class EngineTest {
                         stream.name(),
                         stream.config(),
                         stream.members().stream()
-                                .map(m -> m.is(server) ? m.keepingUp(false) : m)
+                                .map(m -> m.is(server) ? m.withKeepsUp(false) : m)
                                 .toList(),
                         stream.consumers(),
                         stream.now()))
@@ -750,7 +750,7 @@ class EngineTest {
                         leader,
                         snapshot.members().stream()
                                 .map(m -> Objects.requireNonNull(m.name()))
-                                .map(n -> new StreamState.Copy(n, 1, 1, 1, n.equals(leader) ? total : replicated))
+                                .map(n -> new StreamState.Replica(n, 1, 1, 1, n.equals(leader) ? total : replicated))
                                 .toList()));
     }
 
@@ -763,15 +763,15 @@ class EngineTest {
                 snapshot.consumers(),
                 new StreamState.Now(
                         null,
-                        snapshot.now().copies().stream()
-                                .map(c -> new StreamState.Copy(c.server(), 0, 0, 0, 0))
+                        snapshot.now().replicas().stream()
+                                .map(c -> new StreamState.Replica(c.server(), 0, 0, 0, 0))
                                 .toList()));
     }
 
     private static StreamState ledByAnEmptyReplica(StreamState snapshot) {
-        List<StreamState.Copy> copies = snapshot.members().stream()
+        List<StreamState.Replica> copies = snapshot.members().stream()
                 .map(m -> m.is(new ServerName("emea_1")) ? 5L : 0L)
-                .map(last -> new StreamState.Copy(new ServerName(last == 5 ? "emea_1" : "us_1"), last, 10, 1, last))
+                .map(last -> new StreamState.Replica(new ServerName(last == 5 ? "emea_1" : "us_1"), last, 10, 1, last))
                 .distinct()
                 .toList();
         var members = snapshot.members().stream()
@@ -836,7 +836,7 @@ class EngineTest {
     /** Gives {@code foo} a consumer with a replica on every server, none of which keeps up. */
     private static ClusterSnapshot withLaggingConsumer(ClusterSnapshot snapshot) {
         List<Member> peers = snapshot.meta().members().stream()
-                .map(peer -> peer.keepingUp(false))
+                .map(peer -> peer.withKeepsUp(false))
                 .toList();
         var position = new ConsumerState.Now(new ServerName("emea_1"), 0, 0, 0, 0, 0, 0);
         var consumer = new ConsumerState("billing", /* durable= */ true, peers.size(), "{}", peers, position);

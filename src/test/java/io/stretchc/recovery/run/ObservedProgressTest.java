@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ObservedProgressTest {
     private final SimulatedRun upgrade = SimulatedRun.of("upgrade", "2.12.15");
     private final List<Step> restarts = upgrade.scenario().plan().steps().stream()
-            .filter(step -> step.action().restarts() != null)
+            .filter(step -> step.action().restartedServer() != null)
             .toList();
 
     @Test
@@ -82,7 +82,7 @@ class ObservedProgressTest {
                         "Nrebooted",
                         now.started(),
                         now.configDigest(),
-                        now.configured(),
+                        now.configLoadTime(),
                         now.meta(),
                         now.usage(),
                         now.settings(),
@@ -90,6 +90,6 @@ class ObservedProgressTest {
     }
 
     private String server(int turn) {
-        return String.valueOf(restarts.get(turn).action().restarts());
+        return String.valueOf(restarts.get(turn).action().restartedServer());
     }
 }

@@ -2,11 +2,11 @@ package io.stretchc.recovery.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.Bare;
+import io.stretchc.recovery.simulate.BarePlans;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
-import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ class ParallelGroupTest {
     }
 
     private static Action resume(String stream, String copying) {
-        return new ResumeCopying(id(stream), List.of(copying));
+        return new ResumeSourcing(id(stream), List.of(copying));
     }
 
     private static List<List<String>> chains(Action... actions) {
@@ -53,7 +53,7 @@ class ParallelGroupTest {
     }
 
     private static ParallelGroup group(Action... actions) {
-        return ParallelGroup.partition(Bare.steps(List.of(actions))).get(0);
+        return ParallelGroup.partition(BarePlans.steps(List.of(actions))).get(0);
     }
 
     /** The streams of each chain. */

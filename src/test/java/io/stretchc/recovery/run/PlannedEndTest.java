@@ -15,12 +15,12 @@ class PlannedEndTest {
                 .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
                 .joined("old_1")
                 .killed("us_1", "us_2", "us_3")
-                .counting(4, "emea_1", "emea_2", "emea_3", "old_1");
+                .withMetaMembers(4, "emea_1", "emea_2", "emea_3", "old_1");
 
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(world.look(), null, null))
+        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(world.snapshot(), null, null))
                 .isEmpty();
         assertThat(new PlannedEnd(World.TOPOLOGY, plan)
-                        .broken(world.killed("old_1").look(), null, null))
+                        .broken(world.killed("old_1").snapshot(), null, null))
                 .anyMatch(b -> b.startsWith("IV105") && b.contains("`old_1`"));
     }
 }

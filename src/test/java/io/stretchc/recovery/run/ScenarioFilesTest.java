@@ -62,7 +62,7 @@ class ScenarioFilesTest {
         String end = WorldText.of(run.cluster().world());
         String broken = run.violations().isEmpty() ? "" : "\n" + String.join("\n", run.violations()) + "\n";
         new GoldenFile(FILES.resolve(file + ".md"))
-                .mustHold("# " + file + ", nats-server " + version + "\n\n"
+                .assertMatches("# " + file + ", nats-server " + version + "\n\n"
                         + plan.strategy().reason() + "\n"
                         + section("State", start)
                         + section("Plan", steps(plan))

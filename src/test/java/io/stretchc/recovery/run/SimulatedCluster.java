@@ -15,7 +15,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.AfterRecovery;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.recovery.simulate.Effects;
+import io.stretchc.recovery.simulate.ActionEffects;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.Outcome;
@@ -175,10 +175,10 @@ public final class SimulatedCluster implements Cluster, Clock {
      */
     private StreamGroup withUnreachableReplicas(StreamGroup s) {
         SortedSet<ServerName> here = world.here();
-        boolean majority = s.elects(here);
+        boolean majority = s.canElectLeader(here);
         long unseen = majority ? highestReachableSequence(s) : Math.max(5, highestReachableSequence(s)) + 2;
-        var copies = new TreeMap<>(s.copies());
-        copies.replaceAll((n, c) -> c.equals(StreamGroup.Copy.UNSEEN) ? new StreamGroup.Copy(unseen) : c);
+        var copies = new TreeMap<>(s.peers());
+        copies.replaceAll((n, c) -> c.equals(StreamGroup.Replica.UNKNOWN) ? new StreamGroup.Replica(unseen) : c);
         return new StreamGroup(s.id(), s.replicas(), s.tags(), copies, s.leader(), s.recreated(), s.change());
     }
 
@@ -278,7 +278,8 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** An election gives the meta group another leader. */
     void elects(String server) {
         Meta m = world.meta();
-        setWorld(with(new Meta(m.peers(), m.size(), m.informed(), m.rescue(), m.rescued(), new ServerName(server))));
+        setWorld(with(new Meta(
+                m.peers(), m.size(), m.peersWithLog(), m.loweredQuorums(), m.wasRescued(), new ServerName(server))));
     }
 
     @Nullable
@@ -289,12 +290,12 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** An election gives the stream the last of its other members as leader. */
     void elects(StreamId stream) {
         StreamGroup s = Objects.requireNonNull(world.streams().get(stream));
-        var others = new TreeSet<>(s.copies().keySet());
+        var others = new TreeSet<>(s.peers().keySet());
         others.remove(s.leader());
         var streams = new TreeMap<>(world.streams());
         streams.put(
                 stream,
-                new StreamGroup(s.id(), s.replicas(), s.tags(), s.copies(), others.last(), s.recreated(), s.change()));
+                new StreamGroup(s.id(), s.replicas(), s.tags(), s.peers(), others.last(), s.recreated(), s.change()));
         setWorld(with(streams));
     }
 
@@ -303,8 +304,8 @@ public final class SimulatedCluster implements Cluster, Clock {
         Meta m = w.meta();
         int size = m.size() + peers.size() - m.peers().size();
         long here = peers.stream().filter(n -> w.here().contains(n)).count();
-        ServerName leader = here > size / 2 || !m.rescue().isEmpty() ? m.leader() : null;
-        return with(new Meta(peers, size, m.informed(), m.rescue(), m.rescued(), leader));
+        ServerName leader = here > size / 2 || !m.loweredQuorums().isEmpty() ? m.leader() : null;
+        return with(new Meta(peers, size, m.peersWithLog(), m.loweredQuorums(), m.wasRescued(), leader));
     }
 
     private World with(Meta meta) {
@@ -400,7 +401,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     // Changes of the cluster
 
     private Outcome applyEffects(Action action) {
-        Outcome outcome = Effects.of(action, world);
+        Outcome outcome = ActionEffects.apply(action, world);
         setWorld(outcome.world());
         return outcome;
     }
@@ -426,12 +427,12 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     /** Returns the highest sequence on a reachable replica; negative if none has any content. */
     private long highestReachableSequence(StreamGroup s) {
-        return s.copies().entrySet().stream()
+        return s.peers().entrySet().stream()
                 .filter(e -> world.here().contains(e.getKey()))
-                .mapToLong(e -> e.getValue().last())
-                .filter(n -> n != StreamGroup.Copy.UNSEEN.last())
+                .mapToLong(e -> e.getValue().lastSequence())
+                .filter(n -> n != StreamGroup.Replica.UNKNOWN.lastSequence())
                 .max()
-                .orElse(StreamGroup.Copy.BLANK.last());
+                .orElse(StreamGroup.Replica.EMPTY.lastSequence());
     }
 
     /** Returns the damage that no run may cause: lost messages, or a store that was emptied twice. */
@@ -447,7 +448,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     private void runBackgroundActivity() {
-        if (!world.meta().rescue().isEmpty() && nanos - rescueNanos >= RESCUE_DURATION.toNanos()) {
+        if (!world.meta().loweredQuorums().isEmpty() && nanos - rescueNanos >= RESCUE_DURATION.toNanos()) {
             applyEffects(new AwaitNaturalQuorum());
         }
         if (world.equals(settledWorld)) {
@@ -455,16 +456,16 @@ public final class SimulatedCluster implements Cluster, Clock {
         }
         World before = world;
         if (world.meta().leader() == null) {
-            Outcome elected = Effects.of(new AwaitMetaLeader(), world);
-            if (elected.fine()) {
+            Outcome elected = ActionEffects.apply(new AwaitMetaLeader(), world);
+            if (elected.isSuccess()) {
                 setWorld(elected.world());
             }
         }
         for (StreamId id : world.streams().keySet()) {
             if (world.equals(before)
                     && !hasEmptyLeader(Objects.requireNonNull(world.streams().get(id)))) {
-                Outcome filled = Effects.of(new AwaitStream(id, 0, 0), world);
-                if (filled.fine()) {
+                Outcome filled = ActionEffects.apply(new AwaitStream(id, 0, 0), world);
+                if (filled.isSuccess()) {
                     setWorld(filled.world());
                 }
             }
@@ -476,7 +477,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** An empty leader never takes the messages that its followers have. */
     private boolean hasEmptyLeader(StreamGroup s) {
         return s.leader() != null
-                && s.copies().getOrDefault(s.leader(), StreamGroup.Copy.BLANK).last() == 0
+                && s.peers().getOrDefault(s.leader(), StreamGroup.Replica.EMPTY).lastSequence() == 0
                 && highestReachableSequence(s) > 0;
     }
 
@@ -486,9 +487,12 @@ public final class SimulatedCluster implements Cluster, Clock {
      */
     private void publish(StreamGroup s) {
         long last = highestReachableSequence(s);
-        var copies = new TreeMap<>(s.copies());
-        copies.replaceAll((n, c) -> world.here().contains(n) && c.last() == last ? new StreamGroup.Copy(last + 1) : c);
-        long have = copies.values().stream().filter(c -> c.last() == last + 1).count();
+        var copies = new TreeMap<>(s.peers());
+        copies.replaceAll(
+                (n, c) -> world.here().contains(n) && c.lastSequence() == last ? new StreamGroup.Replica(last + 1) : c);
+        long have = copies.values().stream()
+                .filter(c -> c.lastSequence() == last + 1)
+                .count();
         if (s.leader() == null
                 || (last <= 0 && !s.recreated())
                 || last >= LAST_WRITTEN_SEQUENCE
@@ -553,10 +557,10 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** Returns the snapshot of the world. A stream that was just created is not listed yet. */
     private ClusterSnapshot currentSnapshot() {
         if (!world.equals(worldOfSnapshot)) {
-            snapshot = AfterRecovery.look(world);
+            snapshot = AfterRecovery.observe(world);
             worldOfSnapshot = world;
         }
-        ClusterSnapshot s = nanos < OFFLINE_DETECTION_TIME.toNanos() ? snapshot : AfterRecovery.later(snapshot);
+        ClusterSnapshot s = nanos < OFFLINE_DETECTION_TIME.toNanos() ? snapshot : AfterRecovery.observeLater(snapshot);
         List<StreamState> listed = s.streams().stream()
                 .filter(st -> nanos >= listedFromNanos.getOrDefault(new StreamId(st.account(), st.name()), 0L))
                 .map(this::withSettings)
@@ -595,7 +599,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         StreamState any = currentSnapshot().streams().get(0);
         var nothing = new StreamState.Now(null, List.of());
         var without = new ArrayList<>(currentSnapshot().streams());
-        without.removeIf(s -> !s.now().copies().isEmpty());
+        without.removeIf(s -> !s.now().replicas().isEmpty());
         streamsWithoutReplica.forEach(
                 name -> without.add(new StreamState("APP", name, any.config(), List.of(), List.of(), nothing)));
         return new Unheld(without, unlistableAccounts);
@@ -663,7 +667,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         }
 
         private Driver.Outcome acted(io.stretchc.recovery.simulate.Outcome outcome, String what) {
-            return outcome.fine() ? new Driver.Outcome.Acted(what) : new Driver.Outcome.Failed(reason(outcome));
+            return outcome.isSuccess() ? new Driver.Outcome.Acted(what) : new Driver.Outcome.Failed(reason(outcome));
         }
 
         private boolean runs(ServerName server) {
@@ -683,8 +687,8 @@ public final class SimulatedCluster implements Cluster, Clock {
         }
 
         private Driver.Outcome restarted(Action action, ServerName server, Role role) {
-            var outcome = Effects.of(action, world);
-            if (!outcome.fine()) {
+            var outcome = ActionEffects.apply(action, world);
+            if (!outcome.isSuccess()) {
                 return new Driver.Outcome.Failed(reason(outcome));
             }
             applyEffects(new StopServer(server, role));
@@ -756,8 +760,8 @@ public final class SimulatedCluster implements Cluster, Clock {
             if (world.streams().containsKey(action.stream())) {
                 return Call.Reply.fatal("400/10058 stream name already in use");
             }
-            Outcome restored = Effects.of(action, with(action.stream(), action.replicas()));
-            if (!restored.fine()) {
+            Outcome restored = ActionEffects.apply(action, with(action.stream(), action.replicas()));
+            if (!restored.isSuccess()) {
                 return Call.Reply.passing(reason(restored));
             }
             try {
@@ -768,8 +772,8 @@ public final class SimulatedCluster implements Cluster, Clock {
             if (ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(world.version())) {
                 StreamGroup s =
                         Objects.requireNonNull(restored.world().streams().get(action.stream()));
-                var half = new TreeMap<>(s.copies());
-                half.replaceAll((n, c) -> new StreamGroup.Copy(c.last() / 2));
+                var half = new TreeMap<>(s.peers());
+                half.replaceAll((n, c) -> new StreamGroup.Replica(c.lastSequence() / 2));
                 halfRestored.add(action.stream());
                 setWorld(withStream(new StreamGroup(s.id(), s.replicas(), s.tags(), half, null, true, s.change())));
                 passKillPoint();
@@ -787,7 +791,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** Returns the world with a stream that is about to be created, and has no replica yet. */
     private World with(StreamId id, int replicas) {
         return withStream(
-                new StreamGroup(id, replicas, List.of(), new TreeMap<>(), null, false, StreamGroup.Change.NONE));
+                new StreamGroup(id, replicas, List.of(), new TreeMap<>(), null, false, StreamGroup.PeerChange.NONE));
     }
 
     private final class SimulatedApi implements ClusterQuery {
@@ -810,7 +814,7 @@ public final class SimulatedCluster implements Cluster, Clock {
                     return List.of();
                 }
                 return world.here().stream()
-                        .map(s -> outcome.fine()
+                        .map(s -> outcome.isSuccess()
                                 ? "{\"server\":\"" + s + "\",\"prev_quorum\":4,\"new_quorum\":" + quorum + "}"
                                 : error(reason(outcome)))
                         .toList();
@@ -853,7 +857,7 @@ public final class SimulatedCluster implements Cluster, Clock {
             }
             if (subject.equals("$JS.API.META.LEADER.STEPDOWN")) {
                 return reply(applyEffects(new MoveMetaLeader(chooseNextLeader(
-                        json, world.meta().leader(), world.meta().informed()))));
+                        json, world.meta().leader(), world.meta().peersWithLog()))));
             }
             StreamGroup existing = world.streams().get(stream);
             if (subject.startsWith("$JS.API.STREAM.UPDATE.") && json.has(EDITED_SETTING)) {
@@ -903,7 +907,7 @@ public final class SimulatedCluster implements Cluster, Clock {
             boolean byId = ServerFact.STREAM_PEER_REMOVED_BY_ID.isTrueFor(world.version());
             Optional<ServerName> member = existing == null
                     ? Optional.empty()
-                    : existing.copies().keySet().stream()
+                    : existing.peers().keySet().stream()
                             .filter(n -> nameOrId.equals(n.text()) || (byId && nameOrId.equals(peerId(n))))
                             .findFirst();
             return member.isEmpty()
@@ -920,7 +924,7 @@ public final class SimulatedCluster implements Cluster, Clock {
                 harm.add(existing.id() + " was deleted, and " + highestReachableSequence(existing)
                         + " messages with it");
             }
-            boolean copied = existing.copies().keySet().stream()
+            boolean copied = existing.peers().keySet().stream()
                     .anyMatch(c -> world.here().contains(c));
             var rest = new TreeMap<>(world.streams());
             rest.remove(existing.id());
@@ -932,8 +936,8 @@ public final class SimulatedCluster implements Cluster, Clock {
         private Reply createStream(StreamId stream, JsonNode json) {
             World without = world;
             World with = with(stream, json.path("num_replicas").asInt());
-            Outcome outcome = Effects.of(new RecreateStream(stream, tags(json)), with);
-            setWorld(outcome.fine() ? outcome.world() : without);
+            Outcome outcome = ActionEffects.apply(new RecreateStream(stream, tags(json)), with);
+            setWorld(outcome.isSuccess() ? outcome.world() : without);
             listedFromNanos.put(stream, nanos + LISTING_DELAY.toNanos());
             String origin = json.path("mirror").path("name").asText();
             if (!origin.isEmpty()) {
@@ -961,8 +965,8 @@ public final class SimulatedCluster implements Cluster, Clock {
         }
 
         private List<ServerName> currentReplicas(StreamGroup s) {
-            return s.copies().keySet().stream()
-                    .filter(n -> Objects.requireNonNull(s.copies().get(n)).last() == highestReachableSequence(s))
+            return s.peers().keySet().stream()
+                    .filter(n -> Objects.requireNonNull(s.peers().get(n)).lastSequence() == highestReachableSequence(s))
                     .toList();
         }
 
@@ -982,7 +986,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     private static ClusterQuery.Reply reply(Outcome outcome) {
         return outcome instanceof Outcome.Stuck
                 ? new ClusterQuery.Reply.TimedOut()
-                : new ClusterQuery.Reply.Answer(outcome.fine() ? "{}" : error(reason(outcome)));
+                : new ClusterQuery.Reply.Answer(outcome.isSuccess() ? "{}" : error(reason(outcome)));
     }
 
     private static String error(String reason) {

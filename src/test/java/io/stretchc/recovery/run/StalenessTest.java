@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The differences that are reported between an approved plan and the plan that would be created now. */
 class StalenessTest {
-    private static final ClusterSnapshot NOW = LostSite.of("2.10.27").look();
+    private static final ClusterSnapshot NOW = LostSite.of("2.10.27").snapshot();
     private static final String[] ALL = {"emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3"};
 
     private static Plan plan(World world) {
@@ -26,17 +26,18 @@ class StalenessTest {
         World later = LostSite.of("2.10.27");
         later.stream("em2").messages.replaceAll((server, n) -> n + 100);
 
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
                 .isEmpty();
     }
 
     @Test
     void aStepDoneManuallyDoesNotMakeAPlanStale() {
-        World later = LostSite.of("2.10.27").counting(6, ALL).joined("emea_4").claimedBy("emea_1");
+        World later =
+                LostSite.of("2.10.27").withMetaMembers(6, ALL).joined("emea_4").claimedBy("emea_1");
         Plan now = plan(later);
 
         assertThat(now.steps()).noneMatch(s -> s.id().text().equals("start-emea_4"));
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, later.snapshot()))
                 .isEmpty();
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, NOW))
                 .contains("the step `start-emea_4` is gone");
@@ -51,7 +52,7 @@ class StalenessTest {
         more.messages.remove("us_2");
         later.with("more", more);
 
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
                 .contains("the stream `APP/more` is affected by the loss now", "there is a new step, `move-APP-more`");
         assertThat(Staleness.findDifferences(plan(later), LostSite.recover("2.10.27"), NOW))
                 .contains(
@@ -63,7 +64,7 @@ class StalenessTest {
         World later = LostSite.of("2.10.27");
         later.stream("em2").messages.remove("emea_3");
 
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.look()))
+        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
                 .anySatisfy(s ->
                         assertThat(s).startsWith("the stream `APP/em2` has its copies now on `emea_2` instead of"));
     }

@@ -18,7 +18,7 @@ class StreamUpdaterTest {
             EditStream.of(FOO, List.of(new StreamSettingChange("max_msgs", "10", "20")));
 
     private static Call.Reply edit(ScriptedAccount account, EditStream action) throws QueryFault {
-        return new StreamUpdater(new JetStreamApi(account), World.healthy().look())
+        return new StreamUpdater(new JetStreamApi(account), World.healthy().snapshot())
                 .edit(action, World.TOPOLOGY.source().streams().get(0))
                 .orElseThrow()
                 .making()
@@ -70,8 +70,8 @@ class StreamUpdaterTest {
         world.stream("foo").more = ",\"metadata\":{\"key\":\"customer_id\"}";
         var account = new ScriptedAccount();
 
-        new StreamUpdater(new JetStreamApi(account), world.look())
-                .update(FOO, "replicas 1", config -> StreamRequest.scaled(config, 1, true))
+        new StreamUpdater(new JetStreamApi(account), world.snapshot())
+                .update(FOO, "replicas 1", config -> StreamRequest.withReplicas(config, 1, true))
                 .orElseThrow()
                 .making()
                 .make();

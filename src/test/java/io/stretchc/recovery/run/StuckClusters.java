@@ -85,11 +85,11 @@ final class StuckClusters {
     private static Stuck stalledReplicaDuringUpgrade() throws Exception {
         var run = SimulatedRun.of("upgrade", "2.14.10");
         Step first = run.scenario().plan().steps().stream()
-                .filter(step -> step.action().restarts() != null)
+                .filter(step -> step.action().restartedServer() != null)
                 .findFirst()
                 .orElseThrow();
         run.runUntil(first.id().text());
-        ServerName upgraded = Objects.requireNonNull(first.action().restarts());
+        ServerName upgraded = Objects.requireNonNull(first.action().restartedServer());
         int earlierCalls = run.cluster().calls().size();
         BooleanSupplier hasNewLeader = () -> run.cluster().journal.stream().anyMatch(Entry.RepairCall.class::isInstance)
                 && run.cluster().calls().stream()
@@ -97,8 +97,8 @@ final class StuckClusters {
                         .anyMatch(call -> call.startsWith("$JS.API.STREAM.LEADER.STEPDOWN."));
         run.cluster().snapshotFilter = snapshot -> hasNewLeader.getAsBoolean()
                 ? snapshot
-                : snapshot.replacing(
-                        (group, peer) -> !group.stream().isEmpty() && peer.is(upgraded) ? peer.keepingUp(false) : peer);
+                : snapshot.replacing((group, peer) ->
+                        !group.stream().isEmpty() && peer.is(upgraded) ? peer.withKeepsUp(false) : peer);
         return new Stuck(run, hasNewLeader);
     }
 
@@ -175,7 +175,8 @@ final class StuckClusters {
                 isStuck = false;
             } else if (subject.equals("$JS.API.CONSUMER.DURABLE.CREATE.foo.billing")) {
                 exists = true;
-                replicas = ParsedConsumerConfig.from(JsonText.tree(payload).path("config"))
+                replicas = ParsedConsumerConfig.from(
+                                JsonText.parseOrMissing(payload).path("config"))
                         .replicas();
                 isStuck &= replicas == originalReplicas;
             } else {
@@ -198,7 +199,7 @@ final class StuckClusters {
                         peers.stream().map(StuckClusters::currentPeer).toList(),
                         null);
                 List<Member> lagging = stream.members().stream()
-                        .map(peer -> peer.keepingUp(false))
+                        .map(peer -> peer.withKeepsUp(false))
                         .toList();
                 return stream.with(lagging, List.of(consumer), stream.now());
             }
@@ -262,7 +263,7 @@ final class StuckClusters {
     private static StreamState withUnrecordedTerm(StreamState stream) {
         StreamState.Now now = stream.now();
         var waiting = new StreamState.Now(
-                now.listed(), now.leader(), now.copies(), null, now.origins(), "recording leadership term");
+                now.listed(), now.leader(), now.replicas(), null, now.origins(), "recording leadership term");
         return stream.with(withoutOneFollower(stream).members(), stream.consumers(), waiting);
     }
 
@@ -270,7 +271,7 @@ final class StuckClusters {
         return stream.with(
                 stream.members(),
                 stream.consumers(),
-                new StreamState.Now(null, stream.now().copies()));
+                new StreamState.Now(null, stream.now().replicas()));
     }
 
     private static StreamState withoutOneFollower(StreamState stream) {

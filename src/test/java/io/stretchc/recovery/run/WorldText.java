@@ -31,17 +31,17 @@ final class WorldText {
         Meta meta = world.meta();
         lines.add("meta    " + (meta.leader() == null ? "no leader" : "led by " + meta.leader()) + ", counts "
                 + meta.size()
-                + (meta.rescue().isEmpty()
+                + (meta.loweredQuorums().isEmpty()
                         ? ""
                         : ", quorum lowered to "
-                                + meta.rescue().values().iterator().next())
+                                + meta.loweredQuorums().values().iterator().next())
                 + ": " + meta.peers().stream().map(ServerName::text).collect(Collectors.joining(" ")));
         world.streams().values().forEach(s -> lines.add(describeStream(s)));
         return String.join("\n", lines) + "\n";
     }
 
     private static String describeStream(StreamGroup s) {
-        String replicas = s.copies().entrySet().stream()
+        String replicas = s.peers().entrySet().stream()
                 .map(e -> e.getKey() + (e.getKey().equals(s.leader()) ? "*" : "") + "=" + lastSequence(e.getValue()))
                 .collect(Collectors.joining(" "));
         return String.format(
@@ -54,11 +54,11 @@ final class WorldText {
                 .stripTrailing();
     }
 
-    private static String lastSequence(StreamGroup.Copy replica) {
-        if (replica.equals(StreamGroup.Copy.UNSEEN)) {
+    private static String lastSequence(StreamGroup.Replica replica) {
+        if (replica.equals(StreamGroup.Replica.UNKNOWN)) {
             return "?";
         }
-        return replica.last() < 0 ? "empty" : Long.toString(replica.last());
+        return replica.lastSequence() < 0 ? "empty" : Long.toString(replica.lastSequence());
     }
 
     /** Describes what changed, with one indented line for each server, group or stream. */

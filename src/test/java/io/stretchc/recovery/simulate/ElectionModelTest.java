@@ -128,11 +128,11 @@ class ElectionModelTest {
                 !isOlderThan(version, "2.14.4") || (!isOlderThan(version, "2.12.14") && isOlderThan(version, "2.13.0"));
         Meta meta = world.meta();
         for (ServerName candidate : voters) {
-            if (!meta.informed().contains(candidate)) {
+            if (!meta.peersWithLog().contains(candidate)) {
                 continue;
             }
             int needed = meta.size() / 2 + 1;
-            Integer lower = meta.rescue().get(candidate);
+            Integer lower = meta.loweredQuorums().get(candidate);
             needed = !isOlderThan(version, "2.15.0") && lower != null ? Math.min(lower, needed) : needed;
             int full = 0;
             int empty = 0;
@@ -140,7 +140,7 @@ class ElectionModelTest {
                 if (known && !meta.peers().contains(voter)) {
                     continue;
                 }
-                if (meta.informed().contains(voter)) {
+                if (meta.peersWithLog().contains(voter)) {
                     full++;
                 } else {
                     empty++;

@@ -9,8 +9,8 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
@@ -109,7 +109,7 @@ class EndStateCheckTest {
     void aRestoreThatKeepsTheStandInsViolatesEnd() {
         World lost = Worlds.walkthrough("2.12.15").lose("us").world();
         World recovered = worldAfter(lost, ReferencePlans.recover(lost, US).orElseThrow());
-        List<Action> plan = List.of(new TakeCensus(List.of()), new VerifyCluster(null));
+        List<Action> plan = List.of(new PreflightCheck(List.of()), new VerifyCluster(null));
 
         assertViolatesEnd(
                 recovered, plan, new Scenario.Restore(US), "stand-in us_1 is still a member of the meta group");
@@ -118,14 +118,14 @@ class EndStateCheckTest {
     @Test
     void aLaggingReplicaViolatesEndOnlyIfThePlanChangesItsStream() {
         World healthy = Worlds.walkthrough("2.10.27").world();
-        List<Action> plan = List.of(new TakeCensus(List.of()), new VerifyCluster(null));
+        List<Action> plan = List.of(new PreflightCheck(List.of()), new VerifyCluster(null));
         var purge = new Scenario.Purge();
 
-        assertThat(Bare.prove(withLaggingReplica(healthy, "us_3"), plan, List.of(), purge)
+        assertThat(BarePlans.prove(withLaggingReplica(healthy, "us_3"), plan, List.of(), purge)
                         .violations())
                 .isEmpty();
         List<Action> moved = List.of(
-                new TakeCensus(List.of()), new MoveStream(new StreamId(Worlds.ACCOUNT, "em2"), List.of("dc:emea")));
+                new PreflightCheck(List.of()), new MoveStream(new StreamId(Worlds.ACCOUNT, "em2"), List.of("dc:emea")));
         assertViolatesEnd(
                 withLaggingReplica(healthy, "us_3"),
                 moved,
@@ -137,19 +137,19 @@ class EndStateCheckTest {
     private static World withLaggingReplica(World world, String server) {
         var streams = new TreeMap<>(world.streams());
         StreamGroup em2 = Worlds.stream(world, "em2");
-        var copies = new TreeMap<>(em2.copies());
-        copies.put(new ServerName(server), new StreamGroup.Copy(3));
+        var copies = new TreeMap<>(em2.peers());
+        copies.put(new ServerName(server), new StreamGroup.Replica(3));
         streams.put(em2.id(), em2.withPeers(copies, em2.leader(), em2.change()));
         return world.with(streams);
     }
 
     private static void assertViolatesEnd(World start, List<Action> plan, Scenario scenario, String words) {
-        List<Violation> violations =
-                Bare.prove(start, plan, ReferencePlans.losses(start), scenario).violations();
+        List<Violation> violations = BarePlans.prove(start, plan, ReferencePlans.losses(start), scenario)
+                .violations();
 
         assertThat(violations)
                 .as("%s", plan)
-                .anyMatch(v -> v.law() == SafetyRule.END
+                .anyMatch(v -> v.rule() == SafetyRule.END
                         && v.step() == plan.size()
                         && v.sentence().contains(words));
     }
@@ -169,7 +169,7 @@ class EndStateCheckTest {
 
     private static List<Action> rejoinPlan() {
         var plan = new ArrayList<Action>();
-        plan.add(new TakeCensus(List.of()));
+        plan.add(new PreflightCheck(List.of()));
         Worlds.names("us_1 us_2 us_3").forEach(s -> plan.add(new StartServer(s, Role.SERVER, US, false)));
         plan.add(new AwaitMetaLeader());
         for (StreamGroup s : bridged().streams().values()) {
@@ -185,7 +185,7 @@ class EndStateCheckTest {
     private static World worldAfter(World world, List<Action> plan) {
         World now = world;
         for (Action action : plan) {
-            now = Effects.of(action, now).world();
+            now = ActionEffects.apply(action, now).world();
         }
         return now;
     }

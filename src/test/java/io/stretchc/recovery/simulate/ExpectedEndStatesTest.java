@@ -47,7 +47,7 @@ class ExpectedEndStatesTest {
     private static String row(String word) {
         PlannedScenario planned = PlannedScenario.of(word, "2.10.27");
         ExpectedEndState target =
-                ScenarioTarget.of(planned.start(), planned.plan().scenario());
+                ExpectedEndStates.of(planned.start(), planned.plan().scenario());
         var parts = new ArrayList<String>();
         if (target.forbidsDegradation()) {
             parts.add("calm");
@@ -72,7 +72,7 @@ class ExpectedEndStatesTest {
         }
         target.streams().forEach((id, s) -> parts.add(id.name() + " " + s.replicas() + " " + s.tags()));
         parts.add(lower(target.fullyReplicated()) + " whole");
-        parts.add(lower(target.holds()));
+        parts.add(lower(target.invariants()));
         return word + ": " + String.join("; ", parts);
     }
 
@@ -91,7 +91,7 @@ class ExpectedEndStatesTest {
         World healthy = Worlds.walkthrough("2.10.27").world();
         World start = healthy.with(healthy.meta().withPeer(arbiter));
 
-        ExpectedEndState expected = ScenarioTarget.of(start, new Scenario.Recover(new SiteName("emea_4,us_1")));
+        ExpectedEndState expected = ExpectedEndStates.of(start, new Scenario.Recover(new SiteName("emea_4,us_1")));
 
         assertThat(expected.isLeaving(arbiter)).isTrue();
     }

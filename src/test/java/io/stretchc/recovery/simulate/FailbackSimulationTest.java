@@ -9,8 +9,8 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
@@ -40,11 +40,11 @@ class FailbackSimulationTest {
         World start = worldAfter(lost, ReferencePlans.recover(lost, US).orElseThrow());
         List<ServerName> fresh = Worlds.names("us_1.1 us_2.1 us_3.1");
         var plan = new ArrayList<Action>();
-        plan.add(new TakeCensus(List.of()));
+        plan.add(new PreflightCheck(List.of()));
         fresh.forEach(s -> plan.add(new StartServer(s, Role.REPLACEMENT, US, true)));
         for (StreamGroup s : start.streams().values()) {
             String site = s.id().name().equals("r1em") ? "dc:emea" : "dc:us";
-            List<ServerName> standIns = s.copies().keySet().stream()
+            List<ServerName> standIns = s.peers().keySet().stream()
                     .filter(n -> java.util.Objects.requireNonNull(start.nodes().get(n))
                                     .role()
                             == Role.STAND_IN)
@@ -52,7 +52,7 @@ class FailbackSimulationTest {
             if (s.tags().equals(List.of(site)) && !standIns.isEmpty()) {
                 // an update that changes no tag moves nothing: one member after the other, or out and back
                 for (ServerName standIn : s.replicas() > 1 ? standIns : List.<ServerName>of()) {
-                    plan.add(Bare.remap(new StreamId(s.id().account(), s.id().name()), standIn));
+                    plan.add(BarePlans.remap(new StreamId(s.id().account(), s.id().name()), standIn));
                     plan.add(new AwaitStream(new StreamId(s.id().account(), s.id().name()), s.replicas(), 0));
                 }
                 if (s.replicas() > 1) {
@@ -75,7 +75,8 @@ class FailbackSimulationTest {
         plan.add(new MoveStreamLeader(new StreamId(Worlds.ACCOUNT, "foo"), fresh));
         plan.add(new VerifyCluster(null));
 
-        assertThat(Bare.prove(start, plan, List.of(), new Scenario.Restore(US)).violations())
+        assertThat(BarePlans.prove(start, plan, List.of(), new Scenario.Restore(US))
+                        .violations())
                 .as("%s", plan)
                 .isEmpty();
     }
@@ -94,7 +95,7 @@ class FailbackSimulationTest {
         World bridged = bridged("2.15.1");
         World lapsed = bridged.with(bridged.meta().withNaturalQuorum()).settled();
 
-        assertThat(proveReturn(bridged).violations()).isNotEmpty().allMatch(v -> v.law() == SafetyRule.SPLIT);
+        assertThat(proveReturn(bridged).violations()).isNotEmpty().allMatch(v -> v.rule() == SafetyRule.SPLIT);
         assertThat(lapsed.meta().leader()).isNull();
         assertThat(proveReturn(lapsed).violations()).isEmpty();
     }
@@ -106,7 +107,7 @@ class FailbackSimulationTest {
 
     private static Proof proveReturn(World start) {
         var plan = new ArrayList<Action>();
-        plan.add(new TakeCensus(List.of()));
+        plan.add(new PreflightCheck(List.of()));
         Worlds.names("us_1 us_2 us_3").forEach(s -> plan.add(new StartServer(s, Role.SERVER, US, false)));
         plan.add(new AwaitMetaLeader());
         for (StreamGroup s : start.streams().values()) {
@@ -120,13 +121,13 @@ class FailbackSimulationTest {
             }
         }
         plan.add(new VerifyCluster(null));
-        return Bare.prove(start, plan, List.of(), new Scenario.Return(US));
+        return BarePlans.prove(start, plan, List.of(), new Scenario.Return(US));
     }
 
     private static World worldAfter(World world, List<Action> plan) {
         World now = world;
         for (Action action : plan) {
-            now = Effects.of(action, now).world();
+            now = ActionEffects.apply(action, now).world();
         }
         return now;
     }

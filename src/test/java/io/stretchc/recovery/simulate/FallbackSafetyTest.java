@@ -6,7 +6,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The effects of temporary tags and peer removals in the model, and plans that violate the rules about them. */
 class FallbackSafetyTest {
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), false);
-    private static final Action CENSUS = new TakeCensus(List.of());
-    private static final Action REMAP = Bare.remap(new StreamId(Worlds.ACCOUNT, "foo"), new ServerName("us_2"));
+    private static final Action CENSUS = new PreflightCheck(List.of());
+    private static final Action REMAP = BarePlans.remap(new StreamId(Worlds.ACCOUNT, "foo"), new ServerName("us_2"));
     private static final Action AWAIT = new AwaitStream(new StreamId(Worlds.ACCOUNT, "foo"), 3, 0);
 
     private static World world(String version) {
@@ -55,15 +55,15 @@ class FallbackSafetyTest {
     private static World applyAll(World world, Action... actions) {
         World now = world;
         for (Action action : actions) {
-            Outcome outcome = Effects.of(action, now);
-            assertThat(outcome.fine()).as("%s: %s", action, outcome).isTrue();
+            Outcome outcome = ActionEffects.apply(action, now);
+            assertThat(outcome.isSuccess()).as("%s: %s", action, outcome).isTrue();
             now = outcome.world();
         }
         return now;
     }
 
     private static List<Violation> violationsOf(World start, Action... plan) {
-        return Bare.prove(start, List.of(plan), List.of(), FALLBACK).violations();
+        return BarePlans.prove(start, List.of(plan), List.of(), FALLBACK).violations();
     }
 
     @ParameterizedTest
@@ -71,7 +71,7 @@ class FallbackSafetyTest {
     void aTemporaryTagGivesTheStreamANewPeerAndKeepsTheOthers(String version) {
         World end = applyAll(withDeadPeer(version), retag("us_3", "us", "ha:1"), REMAP, AWAIT);
 
-        assertThat(Worlds.stream(end, "foo").copies().keySet())
+        assertThat(Worlds.stream(end, "foo").peers().keySet())
                 .isEqualTo(new TreeSet<>(Worlds.names("emea_1 us_1 us_3")));
         assertThat(violationsOf(withDeadPeer(version), CENSUS, retag("us_3", "us", "ha:1"), REMAP, AWAIT))
                 .noneMatch(v -> v.sentence().contains("foo"));
@@ -81,7 +81,7 @@ class FallbackSafetyTest {
     void aPeerRemovalWithoutAMatchingServerIsRefusedAndChangesNothing() {
         World degraded = withDeadPeer("2.15.1");
 
-        Outcome outcome = Effects.of(REMAP, degraded);
+        Outcome outcome = ActionEffects.apply(REMAP, degraded);
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
         assertThat(((Outcome.Refused) outcome).reason()).contains("503/10075");
@@ -90,10 +90,10 @@ class FallbackSafetyTest {
 
     @Test
     void aPeerRemovalWithoutAMatchingServerStillRemovesThePeerOn29() {
-        Outcome outcome = Effects.of(REMAP, withDeadPeer("2.9.10"));
+        Outcome outcome = ActionEffects.apply(REMAP, withDeadPeer("2.9.10"));
 
         assertThat(outcome).isInstanceOf(Outcome.Stuck.class);
-        assertThat(Worlds.stream(outcome.world(), "foo").copies()).hasSize(2);
+        assertThat(Worlds.stream(outcome.world(), "foo").peers()).hasSize(2);
     }
 
     @Test
@@ -101,8 +101,8 @@ class FallbackSafetyTest {
         World degraded = withDeadPeer("2.10.27");
         var twin = new RetagServer(new ServerName("us_3"), List.of("unique:us_1", "dc:us", "live", "ha:1"));
 
-        assertThat(Effects.of(REMAP, applyAll(degraded, twin))).isInstanceOf(Outcome.Refused.class);
-        assertThat(violationsOf(degraded, CENSUS, twin)).anyMatch(v -> v.law() == SafetyRule.TAGS && v.step() == 1);
+        assertThat(ActionEffects.apply(REMAP, applyAll(degraded, twin))).isInstanceOf(Outcome.Refused.class);
+        assertThat(violationsOf(degraded, CENSUS, twin)).anyMatch(v -> v.rule() == SafetyRule.TAGS && v.step() == 1);
     }
 
     @Test
@@ -110,14 +110,14 @@ class FallbackSafetyTest {
         var twin = new RetagServer(new ServerName("us_1"), List.of("unique:us_3", "dc:us", "live", "ha:1"));
 
         assertThat(violationsOf(withDeadPeer("2.10.27"), CENSUS, twin))
-                .anyMatch(v -> v.law() == SafetyRule.UNIQUE && v.step() == 1);
+                .anyMatch(v -> v.rule() == SafetyRule.UNIQUE && v.step() == 1);
     }
 
     @Test
     void removingATagThatAHostedStreamNeedsViolatesTags() {
         assertThat(violationsOf(withDeadPeer("2.10.27"), CENSUS, retag("us_1", "us")))
                 .anyMatch(v ->
-                        v.law() == SafetyRule.TAGS && v.sentence().contains("would stay on us_1, without its tags"));
+                        v.rule() == SafetyRule.TAGS && v.sentence().contains("would stay on us_1, without its tags"));
     }
 
     @Test
@@ -126,7 +126,7 @@ class FallbackSafetyTest {
         Action move = new MoveStream(new StreamId(Worlds.ACCOUNT, "foo"), List.of("dc:emea"));
 
         assertThat(violationsOf(degraded, CENSUS, move, AWAIT))
-                .anyMatch(v -> v.law() == SafetyRule.WORSE && v.sentence().contains("fewer sites"));
+                .anyMatch(v -> v.rule() == SafetyRule.WORSE && v.sentence().contains("fewer sites"));
     }
 
     @Test
@@ -134,11 +134,11 @@ class FallbackSafetyTest {
         Action stop = new StopServer(new ServerName("us_1"), Role.SERVER);
 
         assertThat(violationsOf(withDeadPeer("2.10.27"), CENSUS, stop))
-                .anyMatch(v -> v.law() == SafetyRule.WORSE
+                .anyMatch(v -> v.rule() == SafetyRule.WORSE
                         && v.step() == 1
                         && v.sentence().contains("foo of account APP accepted writes at the beginning"));
         assertThat(violationsOf(world("2.10.27"), CENSUS, stop))
-                .anyMatch(v -> v.law() == SafetyRule.WORSE
+                .anyMatch(v -> v.rule() == SafetyRule.WORSE
                         && v.step() == 2
                         && v.sentence().contains("foo of account APP has fewer copies than it had"));
     }
@@ -146,17 +146,17 @@ class FallbackSafetyTest {
     @Test
     void removingALivePeerWhileAnotherIsDeadViolatesEviction() {
         World degraded = applyAll(withDeadPeer("2.10.27"), retag("us_3", "us", "ha:1"));
-        Action wrong = Bare.remap(new StreamId(Worlds.ACCOUNT, "foo"), new ServerName("us_1"));
+        Action wrong = BarePlans.remap(new StreamId(Worlds.ACCOUNT, "foo"), new ServerName("us_1"));
 
         assertThat(violationsOf(degraded, CENSUS, wrong))
-                .anyMatch(v -> v.law() == SafetyRule.EVICTION && v.sentence().contains("the removal of us_1"));
+                .anyMatch(v -> v.rule() == SafetyRule.EVICTION && v.sentence().contains("the removal of us_1"));
     }
 
     @Test
     void anUnconfirmedPeerChangeViolatesOneChange() {
         World degraded = applyAll(withDeadPeer("2.10.27"), retag("us_3", "us", "ha:1"));
 
-        assertThat(violationsOf(degraded, CENSUS, REMAP)).anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE);
+        assertThat(violationsOf(degraded, CENSUS, REMAP)).anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE);
     }
 
     @Test
@@ -164,11 +164,11 @@ class FallbackSafetyTest {
         World degraded = applyAll(withDeadPeer("2.10.27"), retag("us_3", "us", "ha:1"));
         Action most = new AwaitStream(new StreamId(Worlds.ACCOUNT, "usr3"), 3, 1);
 
-        assertThat(violationsOf(degraded, CENSUS, most)).noneMatch(v -> v.law() == SafetyRule.ONE_CHANGE);
+        assertThat(violationsOf(degraded, CENSUS, most)).noneMatch(v -> v.rule() == SafetyRule.ONE_CHANGE);
         assertThat(violationsOf(degraded, CENSUS, REMAP, new AwaitStream(new StreamId(Worlds.ACCOUNT, "foo"), 3, 1)))
-                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE && v.sentence().contains("skips members that run"));
+                .anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE && v.sentence().contains("skips members that run"));
         assertThat(violationsOf(fiveReplicasWithTwoDead(), CENSUS, removeFromFive("us_1"), awaitFive(1)))
-                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE && v.sentence().contains("before the move"));
+                .anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE && v.sentence().contains("before the move"));
     }
 
     @Test
@@ -187,7 +187,7 @@ class FallbackSafetyTest {
                         removeFromFive("us_1"),
                         removeFromFive("us_2"),
                         awaitFive(0)))
-                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE && v.sentence().contains("did not wait for"));
+                .anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE && v.sentence().contains("did not wait for"));
         assertThat(violationsOf(
                         fiveReplicasWithTwoDead(),
                         CENSUS,
@@ -206,7 +206,7 @@ class FallbackSafetyTest {
     }
 
     private static Action removeFromFive(String server) {
-        return Bare.remap(new StreamId(Worlds.ACCOUNT, "five"), new ServerName(server));
+        return BarePlans.remap(new StreamId(Worlds.ACCOUNT, "five"), new ServerName(server));
     }
 
     private static Action awaitFive(int away) {
@@ -219,7 +219,7 @@ class FallbackSafetyTest {
         Action lead = new MoveStreamLeader(new StreamId(Worlds.ACCOUNT, "foo"), Worlds.names("us_1"));
 
         assertThat(violationsOf(degraded, CENSUS, lead, REMAP, AWAIT))
-                .anyMatch(v -> v.law() == SafetyRule.LEADERS_LAST);
+                .anyMatch(v -> v.rule() == SafetyRule.LEADERS_LAST);
     }
 
     /** A recreation is not repeated, so the repeated move takes away the tags that the last step needs. */
@@ -232,8 +232,8 @@ class FallbackSafetyTest {
                         CENSUS,
                         new MoveStream(usr3, List.of("dc:emea")),
                         new RecreateStream(usr3, List.of("live")),
-                        Bare.remap(usr3, new ServerName("emea_1"))))
-                .anyMatch(v -> v.law() == SafetyRule.SAME_END
+                        BarePlans.remap(usr3, new ServerName("emea_1"))))
+                .anyMatch(v -> v.rule() == SafetyRule.SAME_END
                         && v.step() == 2
                         && v.sentence()
                                 .contains("Give the stream usr3 of APP another server instead of emea_1` fails"));
@@ -245,7 +245,8 @@ class FallbackSafetyTest {
         World world = world(version);
         World retagged = applyAll(world, retag("us_1", "us", "away"), retag("us_2", "us"));
 
-        Outcome outcome = Effects.of(new MoveStream(new StreamId(Worlds.ACCOUNT, "foo"), List.of("ha:1")), retagged);
+        Outcome outcome =
+                ActionEffects.apply(new MoveStream(new StreamId(Worlds.ACCOUNT, "foo"), List.of("ha:1")), retagged);
 
         assertThat(outcome).isInstanceOf(Outcome.AlreadyDone.class);
         assertThat(outcome.world()).isEqualTo(retagged);

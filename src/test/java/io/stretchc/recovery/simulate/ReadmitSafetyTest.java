@@ -8,8 +8,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -57,9 +57,9 @@ class ReadmitSafetyTest {
         Action remove = new RemovePeer(new ServerName("us_3"));
 
         assertThat(violationsOf("2.10.27", RESTART, LEAD, START, FOO, remove, VERIFY))
-                .anyMatch(v -> v.law() == SafetyRule.NOT_OURS && v.step() == 5)
-                .anyMatch(
-                        v -> v.law() == SafetyRule.END && v.sentence().contains("us_3 was a member of the meta group"));
+                .anyMatch(v -> v.rule() == SafetyRule.NOT_OURS && v.step() == 5)
+                .anyMatch(v ->
+                        v.rule() == SafetyRule.END && v.sentence().contains("us_3 was a member of the meta group"));
     }
 
     @Test
@@ -68,19 +68,21 @@ class ReadmitSafetyTest {
                 .led("emea_1")
                 .kill("us_1")
                 .world();
-        var plan = List.<Action>of(new TakeCensus(List.of()), new RestartServer(new ServerName("us_2"), Role.SERVER));
+        var plan =
+                List.<Action>of(new PreflightCheck(List.of()), new RestartServer(new ServerName("us_2"), Role.SERVER));
 
-        assertThat(Bare.prove(degraded, plan, List.of(), READMIT).violations())
-                .anyMatch(v -> v.law() == SafetyRule.RESTART && v.sentence().contains("foo"));
+        assertThat(BarePlans.prove(degraded, plan, List.of(), READMIT).violations())
+                .anyMatch(v -> v.rule() == SafetyRule.RESTART && v.sentence().contains("foo"));
     }
 
     @Test
     void aRestartThatCostsTheMetaGroupItsQuorumViolatesRestart() {
         World two = Worlds.on("2.10.27").site("emea", 2).world();
-        var plan = List.<Action>of(new TakeCensus(List.of()), new RestartServer(new ServerName("emea_2"), Role.SERVER));
+        var plan = List.<Action>of(
+                new PreflightCheck(List.of()), new RestartServer(new ServerName("emea_2"), Role.SERVER));
 
-        assertThat(Bare.prove(two, plan, List.of(), READMIT).violations())
-                .anyMatch(v -> v.law() == SafetyRule.RESTART && v.sentence().contains("meta group"));
+        assertThat(BarePlans.prove(two, plan, List.of(), READMIT).violations())
+                .anyMatch(v -> v.rule() == SafetyRule.RESTART && v.sentence().contains("meta group"));
     }
 
     @Test
@@ -90,12 +92,12 @@ class ReadmitSafetyTest {
                 .world();
         ServerName gone = new ServerName("us_3");
         var plan = List.<Action>of(
-                new TakeCensus(List.of()),
+                new PreflightCheck(List.of()),
                 new RemoveStreamPeer(new StreamId(Worlds.ACCOUNT, "foo"), gone.peerId(), gone),
                 VERIFY);
 
-        assertThat(Bare.prove(world, plan, List.of(), new Scenario.Purge()).violations())
-                .anyMatch(v -> v.law() == SafetyRule.ONE_CHANGE);
+        assertThat(BarePlans.prove(world, plan, List.of(), new Scenario.Purge()).violations())
+                .anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE);
     }
 
     private static World removed(String version) {
@@ -103,25 +105,25 @@ class ReadmitSafetyTest {
                 .led("emea_1")
                 .kill("us_1")
                 .world();
-        Outcome outcome = Effects.of(new RemovePeer(US_1), world);
-        assertThat(outcome.fine()).isTrue();
+        Outcome outcome = ActionEffects.apply(new RemovePeer(US_1), world);
+        assertThat(outcome.isSuccess()).isTrue();
         World after = outcome.world();
         var foo = Worlds.stream(after, "foo");
-        var copies = new TreeMap<>(foo.copies());
+        var copies = new TreeMap<>(foo.peers());
         copies.remove(US_1);
         copies.keySet().removeIf(n -> !n.text().equals("emea_1") && !n.text().equals("us_2"));
-        return after.with(foo.withPeers(copies, foo.leader(), StreamGroup.Change.NONE));
+        return after.with(foo.withPeers(copies, foo.leader(), StreamGroup.PeerChange.NONE));
     }
 
     private static List<Violation> violationsOf(String version, Action... rest) {
-        var plan = new ArrayList<Action>(List.of(new TakeCensus(List.of())));
+        var plan = new ArrayList<Action>(List.of(new PreflightCheck(List.of())));
         plan.addAll(Arrays.asList(rest));
-        return Bare.prove(removed(version), plan, List.of(), READMIT).violations();
+        return BarePlans.prove(removed(version), plan, List.of(), READMIT).violations();
     }
 
     private static void assertViolates(SafetyRule rule, int step, String sentence, Action... rest) {
         assertThat(violationsOf("2.10.27", rest))
-                .anyMatch(
-                        v -> v.law() == rule && v.step() == step && v.sentence().contains(sentence));
+                .anyMatch(v ->
+                        v.rule() == rule && v.step() == step && v.sentence().contains(sentence));
     }
 }

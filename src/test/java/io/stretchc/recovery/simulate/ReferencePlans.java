@@ -4,15 +4,15 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.LossEntry.Fate;
+import io.stretchc.recovery.plan.LossEntry.Impact;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
@@ -71,16 +71,19 @@ final class ReferencePlans {
     static List<LossEntry> losses(World world) {
         var losses = new ArrayList<LossEntry>();
         for (StreamGroup stream : world.streams().values()) {
-            var held = new TreeMap<>(stream.copies());
+            var held = new TreeMap<>(stream.peers());
             held.keySet().retainAll(world.here());
-            long last = held.values().stream().mapToLong(c -> c.last()).max().orElse(0);
-            Fate fate = stream.replicas() == 1
-                    ? held.isEmpty() ? Fate.SINGLE_LOST : Fate.SINGLE_ALIVE
+            long last = held.values().stream()
+                    .mapToLong(c -> c.lastSequence())
+                    .max()
+                    .orElse(0);
+            Impact fate = stream.replicas() == 1
+                    ? held.isEmpty() ? Impact.SINGLE_LOST : Impact.SINGLE_ALIVE
                     : held.isEmpty()
-                            ? Fate.NONE_ALIVE
+                            ? Impact.NONE_ALIVE
                             : held.size() > stream.replicas() / 2
-                                    ? Fate.MAJORITY_ALIVE
-                                    : held.size() == 1 ? Fate.ONE_COPY_ALIVE : Fate.MINORITY_ALIVE;
+                                    ? Impact.MAJORITY_ALIVE
+                                    : held.size() == 1 ? Impact.ONE_COPY_ALIVE : Impact.MINORITY_ALIVE;
             losses.add(new LossEntry(
                     stream.id().account(),
                     stream.id().name(),
@@ -96,8 +99,8 @@ final class ReferencePlans {
 
     /** Returns whether all peers of a stream are unreachable, and some are outside the lost site. */
     private boolean wouldComeBackEmpty(StreamGroup stream) {
-        return stream.copies().keySet().stream().noneMatch(n -> alive.contains(n))
-                && stream.copies().keySet().stream().anyMatch(n -> !siteOf(n).equals(lost));
+        return stream.peers().keySet().stream().noneMatch(n -> alive.contains(n))
+                && stream.peers().keySet().stream().anyMatch(n -> !siteOf(n).equals(lost));
     }
 
     private Optional<List<Action>> recover() {
@@ -107,14 +110,14 @@ final class ReferencePlans {
         Map<StreamId, List<String>> moves = new TreeMap<>();
         boolean lacksQuorum = !world.elects(world.here());
         for (StreamGroup stream : world.streams().values()) {
-            if (world.here().containsAll(stream.copies().keySet())) {
+            if (world.here().containsAll(stream.peers().keySet())) {
                 continue;
             }
             List<String> tags = findTargetTags(stream);
             if (tags == null && world.generation() != Generation.KNOWN_PEERS) {
                 return Optional.empty();
             }
-            lacksQuorum |= !stream.elects(world.here());
+            lacksQuorum |= !stream.canElectLeader(world.here());
             moves.put(stream.id(), tags == null ? List.of() : tags);
         }
         addPreamble();
@@ -160,7 +163,7 @@ final class ReferencePlans {
     }
 
     private void addPreamble() {
-        plan.add(new TakeCensus(List.of(lost)));
+        plan.add(new PreflightCheck(List.of(lost)));
         plan.add(new AttestLost(lost));
         plan.add(new CopyStores(alive));
     }
@@ -193,7 +196,7 @@ final class ReferencePlans {
 
     private void removeArbiters() {
         var arbiters = plan.stream()
-                .filter(a -> a.starts() != null)
+                .filter(a -> a.startedServer() != null)
                 .map(a -> ((StartServer) a).server())
                 .toList();
         if (!arbiters.isEmpty()) {
@@ -208,10 +211,10 @@ final class ReferencePlans {
     private void move(StreamId id, List<String> tags) {
         StreamGroup stream = stream(id);
         boolean hasSurvivor = hasSurvivor(stream);
-        if (hasSurvivor && tags.equals(stream.tags()) && stream.elects(world.here())) {
+        if (hasSurvivor && tags.equals(stream.tags()) && stream.canElectLeader(world.here())) {
             // an update that changes no tag moves nothing
-            stream.copies().keySet().stream().filter(dead::contains).forEach(n -> {
-                plan.add(Bare.remap(new StreamId(id.account(), id.name()), n));
+            stream.peers().keySet().stream().filter(dead::contains).forEach(n -> {
+                plan.add(BarePlans.remap(new StreamId(id.account(), id.name()), n));
                 await(stream);
             });
             return;
@@ -224,7 +227,7 @@ final class ReferencePlans {
     }
 
     private boolean hasSurvivor(StreamGroup stream) {
-        return stream.copies().keySet().stream().anyMatch(n -> world.here().contains(n));
+        return stream.peers().keySet().stream().anyMatch(n -> world.here().contains(n));
     }
 
     private void await(StreamGroup stream) {

@@ -7,15 +7,15 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.LossEntry.Fate;
+import io.stretchc.recovery.plan.LossEntry.Impact;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
@@ -33,7 +33,7 @@ class SafetyRulesTest {
     private static final SiteName US = new SiteName("us");
     private static final SiteName EMEA = new SiteName("emea");
     private static final Scenario RECOVER = new Scenario.Recover(US);
-    private static final Action CENSUS = new TakeCensus(List.of(US));
+    private static final Action CENSUS = new PreflightCheck(List.of(US));
     private static final Action ATTEST = new AttestLost(US);
     private static final Action LEADER = new AwaitMetaLeader();
     private static final Action ARBITER = start("emea_4", Role.ARBITER);
@@ -80,7 +80,7 @@ class SafetyRulesTest {
 
         assertViolates(
                 small, SafetyRule.SPLIT, 1, "if [us_1, us_2, us_3] are cut off and alive", CENSUS, ARBITER, LEADER);
-        assertThat(violationsOf(small, CENSUS, ATTEST, ARBITER, LEADER)).noneMatch(v -> v.law() == SafetyRule.SPLIT);
+        assertThat(violationsOf(small, CENSUS, ATTEST, ARBITER, LEADER)).noneMatch(v -> v.rule() == SafetyRule.SPLIT);
     }
 
     @Test
@@ -128,27 +128,27 @@ class SafetyRulesTest {
 
     @Test
     void aRemovalMissingFromTheLossReportViolatesEviction() {
-        assertThat(Bare.prove(
+        assertThat(BarePlans.prove(
                                 lost("2.15.1"),
                                 List.of(CENSUS, ATTEST, new RescueQuorum(3), LEADER, remove("us_1")),
                                 List.of(),
                                 RECOVER)
                         .violations())
-                .anyMatch(v -> v.law() == SafetyRule.EVICTION
+                .anyMatch(v -> v.rule() == SafetyRule.EVICTION
                         && v.step() == 4
                         && v.sentence().contains("stream foo"))
-                .noneMatch(v -> v.law() == SafetyRule.EVICTION && v.sentence().contains("em2"));
+                .noneMatch(v -> v.rule() == SafetyRule.EVICTION && v.sentence().contains("em2"));
     }
 
     @Test
     void anUnreportedMoveAwayFromUnreachableReplicasViolatesEviction() {
-        assertThat(Bare.prove(
+        assertThat(BarePlans.prove(
                                 lost("2.10.27"),
                                 List.of(CENSUS, ATTEST, ARBITER, LEADER, move("foo"), await("foo")),
                                 List.of(),
                                 RECOVER)
                         .violations())
-                .anyMatch(v -> v.law() == SafetyRule.EVICTION && v.step() == 4);
+                .anyMatch(v -> v.rule() == SafetyRule.EVICTION && v.step() == 4);
     }
 
     @Test
@@ -315,7 +315,7 @@ class SafetyRulesTest {
                 SafetyRule.RELEASES,
                 1,
                 "us_1 would run 2.15.3 beside emea_1, which runs 2.12.15",
-                new TakeCensus(List.of()),
+                new PreflightCheck(List.of()),
                 upgrade);
     }
 
@@ -323,7 +323,7 @@ class SafetyRulesTest {
     void aRescueIsRefusedWhileALeaderIsKnown() {
         World healthy = Worlds.walkthrough("2.15.1").world();
 
-        assertThat(Effects.of(new RescueQuorum(3), healthy)).isInstanceOf(Outcome.Refused.class);
+        assertThat(ActionEffects.apply(new RescueQuorum(3), healthy)).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
@@ -409,7 +409,7 @@ class SafetyRulesTest {
                         remove("us_1"),
                         remove("us_2"),
                         remove("us_3")))
-                .noneMatch(v -> v.law() == SafetyRule.EMPTY);
+                .noneMatch(v -> v.rule() == SafetyRule.EMPTY);
         assertViolates(
                 Worlds.walkthrough("2.15.1").stream("any", "live", "us_1 us_2 us_3")
                         .lose("us")
@@ -452,8 +452,9 @@ class SafetyRulesTest {
         World world = lost("2.10.27");
         var plan = List.of(CENSUS, ATTEST, ARBITER, LEADER, remove("us_1"));
 
-        assertThat(Bare.prove(world, plan, List.of(), new Scenario.Bridge(US)).violations())
-                .anyMatch(v -> v.law() == SafetyRule.BRIDGE && v.step() == 4);
+        assertThat(BarePlans.prove(world, plan, List.of(), new Scenario.Bridge(US))
+                        .violations())
+                .anyMatch(v -> v.rule() == SafetyRule.BRIDGE && v.step() == 4);
     }
 
     @Test
@@ -461,8 +462,9 @@ class SafetyRulesTest {
         World world = lost("2.10.27");
         var plan = List.of(CENSUS, ATTEST, start("us_1", Role.STAND_IN), LEADER);
 
-        assertThat(Bare.prove(world, plan, List.of(), new Scenario.Bridge(US)).violations())
-                .anyMatch(v -> v.law() == SafetyRule.BRIDGE && v.step() == 2);
+        assertThat(BarePlans.prove(world, plan, List.of(), new Scenario.Bridge(US))
+                        .violations())
+                .anyMatch(v -> v.rule() == SafetyRule.BRIDGE && v.step() == 2);
     }
 
     @Test
@@ -470,11 +472,11 @@ class SafetyRulesTest {
         World world = lost("2.10.27");
         var losses = new ArrayList<>(ReferencePlans.losses(world));
         losses.replaceAll(e -> e.stream().equals("foo")
-                ? new LossEntry(e.account(), e.stream(), Fate.MAJORITY_ALIVE, e.survivors(), 6, 6, "wrong", null)
+                ? new LossEntry(e.account(), e.stream(), Impact.MAJORITY_ALIVE, e.survivors(), 6, 6, "wrong", null)
                 : e);
 
-        assertThat(Bare.prove(world, recovery("2.10.27"), losses, RECOVER).violations())
-                .filteredOn(v -> v.law() == SafetyRule.LOSS_REPORT)
+        assertThat(BarePlans.prove(world, recovery("2.10.27"), losses, RECOVER).violations())
+                .filteredOn(v -> v.rule() == SafetyRule.LOSS_REPORT)
                 .hasSize(2);
     }
 
@@ -484,8 +486,8 @@ class SafetyRulesTest {
         var losses = new ArrayList<>(ReferencePlans.losses(world));
         losses.removeIf(e -> e.stream().equals("foo"));
 
-        assertThat(Bare.prove(world, recovery("2.10.27"), losses, RECOVER).violations())
-                .anyMatch(v -> v.law() == SafetyRule.LOSS_REPORT
+        assertThat(BarePlans.prove(world, recovery("2.10.27"), losses, RECOVER).violations())
+                .anyMatch(v -> v.rule() == SafetyRule.LOSS_REPORT
                         && v.sentence().contains("stream foo of account APP lost its majority"));
     }
 
@@ -540,12 +542,12 @@ class SafetyRulesTest {
     private static void assertViolates(World world, SafetyRule rule, int step, String words, Action... plan) {
         assertThat(violationsOf(world, plan))
                 .as("%s", List.of(plan))
-                .anyMatch(
-                        v -> v.law() == rule && v.step() == step && v.sentence().contains(words));
+                .anyMatch(v ->
+                        v.rule() == rule && v.step() == step && v.sentence().contains(words));
     }
 
     private static List<Violation> violationsOf(World world, Action... plan) {
-        return Bare.prove(world, List.of(plan), ReferencePlans.losses(world), RECOVER)
+        return BarePlans.prove(world, List.of(plan), ReferencePlans.losses(world), RECOVER)
                 .violations();
     }
 

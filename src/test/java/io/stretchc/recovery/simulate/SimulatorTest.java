@@ -25,7 +25,7 @@ class SimulatorTest {
         World world = Worlds.walkthrough(version).lose("us").world();
         List<Action> plan = ReferencePlans.recover(world, US).orElseThrow();
 
-        assertThat(Bare.prove(world, plan, ReferencePlans.losses(world), RECOVER)
+        assertThat(BarePlans.prove(world, plan, ReferencePlans.losses(world), RECOVER)
                         .violations())
                 .as("%s", plan)
                 .isEmpty();
@@ -37,7 +37,8 @@ class SimulatorTest {
         World world = Worlds.walkthrough(version).lose("us").world();
         List<Action> plan = ReferencePlans.bridge(world, US).orElseThrow();
 
-        assertThat(Bare.prove(world, plan, List.of(), new Scenario.Bridge(US)).violations())
+        assertThat(BarePlans.prove(world, plan, List.of(), new Scenario.Bridge(US))
+                        .violations())
                 .as("%s", plan)
                 .isEmpty();
     }
@@ -52,11 +53,11 @@ class SimulatorTest {
             List<Action> plan = ReferencePlans.recover(world, US).orElseThrow();
             List<LossEntry> losses = ReferencePlans.losses(world);
             for (List<Action> other : mutationsOf(plan)) {
-                Proof proof = Bare.prove(world, other, losses, RECOVER);
+                Proof proof = BarePlans.prove(world, other, losses, RECOVER);
                 if (proof.holds()) {
                     clean++;
                 } else {
-                    caught.merge(proof.violations().get(0).law(), 1, Integer::sum);
+                    caught.merge(proof.violations().get(0).rule(), 1, Integer::sum);
                 }
             }
         }
@@ -95,11 +96,11 @@ class SimulatorTest {
         World world = worlds.lose("us").world();
         List<Action> plan = ReferencePlans.recover(world, US).orElseThrow();
 
-        Proof proof = Bare.prove(world, plan, ReferencePlans.losses(world), RECOVER);
+        Proof proof = BarePlans.prove(world, plan, ReferencePlans.losses(world), RECOVER);
 
         assertThat(proof.violations()).isEmpty();
         assertThat(proof.prefixes()).isGreaterThan(20_000);
-        assertThat(StreamBatch.partition(world, Bare.steps(plan), List.of()))
+        assertThat(StreamBatch.partition(world, BarePlans.steps(plan), List.of()))
                 .singleElement()
                 .satisfies(s -> assertThat(s.start().streams()).hasSize(3));
     }
@@ -112,7 +113,7 @@ class SimulatorTest {
             worlds.stream("s" + i, "ha:" + i, "emea_1 us_1 us_2");
         }
         World world = worlds.lose("us").world();
-        List<Step> plan = Bare.steps(ReferencePlans.recover(world, US).orElseThrow());
+        List<Step> plan = BarePlans.steps(ReferencePlans.recover(world, US).orElseThrow());
 
         List<StreamBatch> parts = StreamBatch.partition(world, plan, ReferencePlans.losses(world));
 

@@ -47,7 +47,7 @@ class SmallClusterProofsTest {
                             none++;
                             continue;
                         }
-                        Proof proof = Bare.prove(
+                        Proof proof = BarePlans.prove(
                                 world,
                                 plan.get(),
                                 ReferencePlans.losses(world),

@@ -9,9 +9,9 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.AfterRecovery;
-import io.stretchc.recovery.plan.Former;
 import io.stretchc.recovery.plan.LostSite;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.StalePeerFixtures;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.RestartServer;
@@ -33,21 +33,25 @@ class SnapshotProjectionTest {
 
     static Stream<Arguments> snapshots() {
         return VERSIONS.stream().flatMap(version -> {
-            var behind = Former.removed(version, "us_3");
+            var behind = StalePeerFixtures.removed(version, "us_3");
             behind.stream("foo").messages.put("us_2", 2L);
             behind.stream("foo").behind.add("us_2");
-            var off = Former.removed(version, "us_1").started("us_1");
+            var off = StalePeerFixtures.removed(version, "us_1").started("us_1");
             off.server("us_1").jetstream = ServerState.JetStream.DISABLED;
             return Stream.of(
-                    Arguments.of("lost, " + version, LostSite.of(version).look()),
+                    Arguments.of("lost, " + version, LostSite.of(version).snapshot()),
                     Arguments.of(
                             "removed, " + version,
-                            Former.removed(version, "us_1", "us_2").look()),
-                    Arguments.of("traces, " + version, Former.traces(version).look()),
-                    Arguments.of("behind, " + version, behind.look()),
-                    Arguments.of("switched off, " + version, off.look()),
-                    Arguments.of("silent, " + version, AfterRecovery.look(SilentServer.world(version, "us_2"))),
-                    Arguments.of("recovered, " + version, AfterRecovery.look(AfterRecovery.recovered(version))));
+                            StalePeerFixtures.removed(version, "us_1", "us_2").snapshot()),
+                    Arguments.of(
+                            "traces, " + version,
+                            StalePeerFixtures.traces(version).snapshot()),
+                    Arguments.of("behind, " + version, behind.snapshot()),
+                    Arguments.of("switched off, " + version, off.snapshot()),
+                    Arguments.of(
+                            "silent, " + version,
+                            AfterRecovery.observe(UnreachableServerFixtures.world(version, "us_2"))),
+                    Arguments.of("recovered, " + version, AfterRecovery.observe(AfterRecovery.recovered(version))));
         });
     }
 
@@ -55,7 +59,7 @@ class SnapshotProjectionTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("snapshots")
     void everyConditionHasTheSameValueInASnapshotAndItsProjection(String name, ClusterSnapshot snapshot) {
-        ClusterSnapshot projected = Projection.of(World.of(snapshot, LostSite.RICH), snapshot.cluster());
+        ClusterSnapshot projected = SnapshotProjection.of(World.of(snapshot, LostSite.RICH), snapshot.cluster());
 
         assertThat(conditions(snapshot).stream().filter(c -> c.holds(projected) != c.holds(snapshot)))
                 .as(name)
@@ -64,7 +68,7 @@ class SnapshotProjectionTest {
 
     @Test
     void everyKindOfConditionIsCompared() {
-        assertThat(conditions(LostSite.of("2.10.27").look()))
+        assertThat(conditions(LostSite.of("2.10.27").snapshot()))
                 .<Class<?>>extracting(Condition::getClass)
                 .containsAll(Stream.of(ServerCondition.class, MetaCondition.class, StreamCondition.class)
                         .flatMap(c -> Arrays.stream(c.getPermittedSubclasses()))
@@ -75,7 +79,7 @@ class SnapshotProjectionTest {
     void aStartedServerHasANewProcessId() {
         var emea2 = new ServerName("emea_2");
         var us1 = new ServerName("us_1");
-        World world = World.of(Former.removed("2.10.27", "us_3").look(), LostSite.RICH);
+        World world = World.of(StalePeerFixtures.removed("2.10.27", "us_3").snapshot(), LostSite.RICH);
         World lost = LostSite.world("2.15.1");
 
         assertThat(new ServerCondition.Restarted(emea2, "Nemea_2").holds(project(world)))
@@ -104,63 +108,63 @@ class SnapshotProjectionTest {
     }
 
     private static ClusterSnapshot project(World world) {
-        return Projection.of(world, "STRETCH");
+        return SnapshotProjection.of(world, "STRETCH");
     }
 
     /** Returns conditions of every kind about a snapshot, most of them in a form that holds and one that fails. */
     private static List<Condition> conditions(ClusterSnapshot snapshot) {
         var all = new ArrayList<Condition>(List.of(
-                new MetaCondition.MetaLed(),
-                new MetaCondition.NobodyLeads(),
-                new MetaCondition.NoMetaLeader(),
+                new MetaCondition.MetaLeaderElected(),
+                new MetaCondition.NoMetaLeaderClaim(),
+                new MetaCondition.NoMetaLeaderKnown(),
                 new MetaCondition.NaturalQuorum()));
         List<ServerName> names = Worlds.names("emea_1 emea_2 emea_3 emea_4 us_1 us_2 us_3 us_9");
         for (ServerName name : names) {
-            all.add(new ServerCondition.Silent(List.of(name)));
-            all.add(new ServerCondition.Answering(List.of(name)));
+            all.add(new ServerCondition.Unreachable(List.of(name)));
+            all.add(new ServerCondition.JetStreamEnabled(List.of(name)));
             all.add(new ServerCondition.Running(List.of(name)));
-            all.add(new ServerCondition.SwitchedOff(name));
+            all.add(new ServerCondition.JetStreamDisabled(name));
             all.add(new ServerCondition.Restarted(name, "N" + name));
             all.add(new ServerCondition.Restarted(name, "another"));
             all.add(new ServerCondition.Reconfigured(name, ""));
-            all.add(new MetaCondition.MetaSaved(List.of(name)));
+            all.add(new MetaCondition.MetaSnapshotSaved(List.of(name)));
             all.add(new MetaCondition.MetaMember(name));
             all.add(new MetaCondition.NotMetaMember(name));
             all.add(new MetaCondition.NotMetaPeer(name.peerId()));
             all.add(new MetaCondition.MetaLeaderAmong(List.of(name)));
-            all.add(new MetaCondition.MajorityWithout(name));
+            all.add(new MetaCondition.QuorumWithout(name));
         }
         all.add(new MetaCondition.NotMetaPeer("AbCdEfGh"));
         for (ServerState server : snapshot.servers()) {
             // the leader counts a dead server as current for minutes, and a world does not
             all.add(new MetaCondition.MetaCurrent(List.of(server.name())));
-            all.add(new MetaCondition.KnownDead(List.of(server.name())));
+            all.add(new MetaCondition.ReportedOffline(List.of(server.name())));
             all.add(new ServerCondition.ServerTagged(server.name(), server.tags()));
             all.add(new ServerCondition.ServerTagged(server.name(), List.of("other")));
-            all.add(new ServerCondition.RunsRelease(server.name(), server.version()));
+            all.add(new ServerCondition.RunsVersion(server.name(), server.version()));
         }
         for (StreamState stream : snapshot.streams()) {
-            if (stream.now().copies().isEmpty()) {
+            if (stream.now().replicas().isEmpty()) {
                 continue; // a world does not show a configuration that no server has
             }
             var id = new StreamId(stream.account(), stream.name());
-            all.add(new StreamCondition.NothingHeld(id));
+            all.add(new StreamCondition.StreamNeverWritten(id));
             all.add(new StreamCondition.StreamScaled(id, stream.config().replicas()));
             all.add(new StreamCondition.StreamScaled(id, 5));
             all.add(new StreamCondition.StreamTagged(id, stream.config().placementTags()));
             all.add(new StreamCondition.StreamTagged(id, List.of("other")));
             for (int members = 1; members <= 3; members++) {
                 for (long last = 2; last <= 8; last++) {
-                    all.add(new StreamCondition.StreamWhole(id, members, last));
+                    all.add(new StreamCondition.StreamFullyReplicated(id, members, last));
                     all.add(new StreamCondition.StreamCurrent(id, members, last));
                 }
             }
             for (ServerName name : names) {
-                all.add(new StreamCondition.CopyHeld(id, name, 2));
-                all.add(new StreamCondition.CopyHeld(id, name, 5));
-                all.add(new StreamCondition.StreamOff(id, List.of(name)));
-                all.add(new StreamCondition.StreamOffPeer(id, name.peerId()));
-                all.add(new StreamCondition.StreamLed(id, List.of(name)));
+                all.add(new StreamCondition.ReplicaHasSequence(id, name, 2));
+                all.add(new StreamCondition.ReplicaHasSequence(id, name, 5));
+                all.add(new StreamCondition.StreamNotOnServers(id, List.of(name)));
+                all.add(new StreamCondition.StreamWithoutPeer(id, name.peerId()));
+                all.add(new StreamCondition.StreamLeaderAmong(id, List.of(name)));
             }
         }
         return all;

@@ -45,7 +45,7 @@ class StatePreconditionTest {
     @Test
     void aStreamWithoutAnyReplicaExplainsItsViolation() {
         World world = healthy()
-                .mapStreams(stream -> stream.withEmptyStoresOn(stream.copies().keySet()));
+                .mapStreams(stream -> stream.withEmptyStoresOn(stream.peers().keySet()));
 
         assertThat(causeOf(world, HOME, SafetyRule.END, FOO)).contains(StatePrecondition.STREAM_HAS_A_REPLICA);
     }
@@ -86,7 +86,13 @@ class StatePreconditionTest {
     void aMetaGroupLargerThanItsKnownPeersExplainsAFailedStep() {
         Meta meta = healthy().meta();
         World world = healthy()
-                .with(new Meta(meta.peers(), 7, meta.informed(), meta.rescue(), /* rescued= */ false, meta.leader()));
+                .with(new Meta(
+                        meta.peers(),
+                        7,
+                        meta.peersWithLog(),
+                        meta.loweredQuorums(),
+                        /* rescued= */ false,
+                        meta.leader()));
 
         assertThat(causeOf(world, HOME, SafetyRule.WORKS, null))
                 .contains(StatePrecondition.META_GROUP_SIZE_MATCHES_ITS_PEERS);

@@ -3,18 +3,18 @@ package io.stretchc.recovery.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.Altered;
+import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
-import io.stretchc.recovery.steps.StreamCondition.CopyHeld;
-import io.stretchc.recovery.steps.StreamCondition.StreamLed;
-import io.stretchc.recovery.steps.StreamCondition.StreamOff;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
+import io.stretchc.recovery.steps.StreamCondition.ReplicaHasSequence;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
+import io.stretchc.recovery.steps.StreamCondition.StreamLeaderAmong;
+import io.stretchc.recovery.steps.StreamCondition.StreamNotOnServers;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,8 @@ class StepConditionCheckTest {
     @Test
     void aPreconditionThatNeverHoldsViolatesBefore() {
         assertOnlyViolates(
-                withPreconditions(RECOVERY, "move-APP-foo", new MetaLed(), new CopyHeld(FOO, EMEA_1, 6)),
+                withPreconditions(
+                        RECOVERY, "move-APP-foo", new MetaLeaderElected(), new ReplicaHasSequence(FOO, EMEA_1, 6)),
                 SafetyRule.BEFORE,
                 "can never begin, because this never becomes true: `emea_1` holds the stream `foo` up to sequence 6");
     }
@@ -38,21 +39,24 @@ class StepConditionCheckTest {
     void aPreconditionThatItsOwnStepInvalidatesViolatesBefore() {
         assertOnlyViolates(
                 withPreconditions(
-                        RECOVERY, "remove-emea_4", new MetaLed(), new MetaCurrent(List.of(new ServerName("emea_4")))),
+                        RECOVERY,
+                        "remove-emea_4",
+                        new MetaLeaderElected(),
+                        new MetaCurrent(List.of(new ServerName("emea_4")))),
                 SafetyRule.BEFORE,
                 "can never begin again after an interruption");
     }
 
     @Test
     void thePreconditionsOfASkippedStepAreNotChecked() {
-        assertThat(withPreconditions(RECOVERY, "lead-meta", new CopyHeld(FOO, EMEA_1, 6)))
+        assertThat(withPreconditions(RECOVERY, "lead-meta", new ReplicaHasSequence(FOO, EMEA_1, 6)))
                 .isEmpty();
     }
 
     @Test
     void aPostconditionThatNeverHoldsViolatesAfter() {
         assertOnlyViolates(
-                withPostconditions(RECOVERY, "await-APP-foo", new StreamWhole(FOO, 3, 6)),
+                withPostconditions(RECOVERY, "await-APP-foo", new StreamFullyReplicated(FOO, 3, 6)),
                 SafetyRule.AFTER,
                 "never ends, because this never becomes true: the stream `foo` has a leader and 3 replicas");
     }
@@ -68,7 +72,9 @@ class StepConditionCheckTest {
     @Test
     void aPostconditionThatAlreadyHoldsViolatesEffect() {
         assertOnlyViolates(
-                withPostconditions(RECOVERY, "move-APP-foo", new MetaLed()), SafetyRule.EFFECT, "would be skipped");
+                withPostconditions(RECOVERY, "move-APP-foo", new MetaLeaderElected()),
+                SafetyRule.EFFECT,
+                "would be skipped");
     }
 
     /** For minutes, the meta leader counts a member that was stopped as current. */
@@ -86,7 +92,7 @@ class StepConditionCheckTest {
     @Test
     void aMetaLeaderMoveThatAcceptsAnyLeaderViolatesEffect() {
         assertOnlyViolates(
-                withPostconditions(RECOVERY, "lead-meta", new MetaLed()),
+                withPostconditions(RECOVERY, "lead-meta", new MetaLeaderElected()),
                 SafetyRule.EFFECT,
                 "they also hold if emea_4 leads");
     }
@@ -94,7 +100,7 @@ class StepConditionCheckTest {
     @Test
     void aStreamLeaderMoveThatAcceptsAnyLeaderViolatesEffect() {
         assertOnlyViolates(
-                withPostconditions(PlannedScenario.of("restore", "2.10.27"), "lead-APP-foo", new MetaLed()),
+                withPostconditions(PlannedScenario.of("restore", "2.10.27"), "lead-APP-foo", new MetaLeaderElected()),
                 SafetyRule.EFFECT,
                 "they also hold if us_1.1 leads");
     }
@@ -102,7 +108,7 @@ class StepConditionCheckTest {
     @Test
     void awaitingOnlyTheLeaderOfAStreamViolatesEffect() {
         List<Violation> violations = withPostconditions(
-                RECOVERY, "await-APP-foo", new StreamLed(FOO, Worlds.names("emea_1 emea_2 emea_3 us_1 us_2")));
+                RECOVERY, "await-APP-foo", new StreamLeaderAmong(FOO, Worlds.names("emea_1 emea_2 emea_3 us_1 us_2")));
 
         assertOnlyViolates(violations, SafetyRule.EFFECT, "would be skipped");
         assertOnlyViolates(violations, SafetyRule.EFFECT, "they also hold if emea_2 has no message");
@@ -111,14 +117,15 @@ class StepConditionCheckTest {
     @Test
     void awaitingAStreamWithoutItsLeaderViolatesEffect() {
         assertOnlyViolates(
-                withPostconditions(RECOVERY, "await-APP-foo", new StreamOff(FOO, Worlds.names("us_1 us_2"))),
+                withPostconditions(RECOVERY, "await-APP-foo", new StreamNotOnServers(FOO, Worlds.names("us_1 us_2"))),
                 SafetyRule.EFFECT,
                 "they also hold if the stream has no leader");
     }
 
     @Test
     void awaitingAStreamWithoutItsMessagesViolatesEffect() {
-        List<Violation> violations = withPostconditions(RECOVERY, "await-APP-foo", new StreamWhole(FOO, 3, 0));
+        List<Violation> violations =
+                withPostconditions(RECOVERY, "await-APP-foo", new StreamFullyReplicated(FOO, 3, 0));
 
         assertThat(violations)
                 .singleElement()
@@ -131,7 +138,7 @@ class StepConditionCheckTest {
                 withPostconditions(
                         PlannedScenario.of("recover-backup", "2.10.27"),
                         "restore-APP-usr3",
-                        new StreamWhole(new StreamId("APP", "usr3"), 3, 0)),
+                        new StreamFullyReplicated(new StreamId("APP", "usr3"), 3, 0)),
                 SafetyRule.EFFECT,
                 "they also hold if all messages are lost");
     }
@@ -142,7 +149,7 @@ class StepConditionCheckTest {
                 withPostconditions(
                         PlannedScenario.of("return", "2.10.27"),
                         "await-members",
-                        new MetaLed(),
+                        new MetaLeaderElected(),
                         new MetaCurrent(Worlds.names("emea_1 emea_2 emea_3 emea_4 us_2 us_3"))),
                 SafetyRule.EFFECT,
                 "they also hold if us_1 does not answer");
@@ -151,7 +158,7 @@ class StepConditionCheckTest {
     @Test
     void aCensusThatIgnoresTheLostServersViolatesEffect() {
         assertOnlyViolates(
-                withPostconditions(RECOVERY, "census", new Answering(Worlds.names("emea_1 emea_2 emea_3"))),
+                withPostconditions(RECOVERY, "census", new JetStreamEnabled(Worlds.names("emea_1 emea_2 emea_3"))),
                 SafetyRule.EFFECT,
                 "they also hold if us_1 of site us answers");
     }
@@ -168,11 +175,12 @@ class StepConditionCheckTest {
         }
         Plan plan = LostSite.planned(
                 LostSite.result(lost, LostSite.RICH, RECOVERY.plan().scenario(), null));
-        var scenario = new PlannedScenario("", World.of(lost.look(), LostSite.RICH), LostSite.RICH, plan);
+        var scenario = new PlannedScenario("", World.of(lost.snapshot(), LostSite.RICH), LostSite.RICH, plan);
 
         assertThat(Simulator.prove(scenario.start(), plan).violations()).isEmpty();
         assertOnlyViolates(
-                withPostconditions(scenario, "await-APP-foo3", new StreamWhole(new StreamId("APP", "foo3"), 3, 6)),
+                withPostconditions(
+                        scenario, "await-APP-foo3", new StreamFullyReplicated(new StreamId("APP", "foo3"), 3, 6)),
                 SafetyRule.AFTER,
                 "stream `foo3`");
     }
@@ -180,15 +188,17 @@ class StepConditionCheckTest {
     private static List<Violation> withPreconditions(PlannedScenario scenario, String step, Condition... conditions) {
         return violationsOf(
                 scenario,
-                Altered.steps(
-                        scenario.plan(), s -> s.id().text().equals(step) ? Altered.before(s, List.of(conditions)) : s));
+                AlteredPlans.steps(
+                        scenario.plan(),
+                        s -> s.id().text().equals(step) ? AlteredPlans.before(s, List.of(conditions)) : s));
     }
 
     private static List<Violation> withPostconditions(PlannedScenario scenario, String step, Condition... conditions) {
         return violationsOf(
                 scenario,
-                Altered.steps(
-                        scenario.plan(), s -> s.id().text().equals(step) ? Altered.after(s, List.of(conditions)) : s));
+                AlteredPlans.steps(
+                        scenario.plan(),
+                        s -> s.id().text().equals(step) ? AlteredPlans.after(s, List.of(conditions)) : s));
     }
 
     private static List<Violation> violationsOf(PlannedScenario scenario, Plan altered) {
@@ -197,7 +207,7 @@ class StepConditionCheckTest {
     }
 
     private static void assertOnlyViolates(List<Violation> violations, SafetyRule rule, String words) {
-        assertThat(violations).extracting(Violation::law).containsOnly(rule);
+        assertThat(violations).extracting(Violation::rule).containsOnly(rule);
         assertThat(violations).anyMatch(v -> v.sentence().contains(words));
     }
 }

@@ -6,13 +6,13 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
@@ -34,14 +34,14 @@ class WorldReaderTest {
         assertThat(world.meta().peers()).hasSize(6);
         assertThat(world.meta().leader()).isNull();
         assertThat(world.generation()).isEqualTo(Generation.EVERY_VOTE);
-        assertThat(foo(world).copies().values()).containsExactly(new Copy(5), Copy.UNSEEN, Copy.UNSEEN);
+        assertThat(foo(world).peers().values()).containsExactly(new Replica(5), Replica.UNKNOWN, Replica.UNKNOWN);
         assertThat(foo(world).tags()).containsExactly("ha:1");
     }
 
     @Test
     void aHealthyClusterHasItsLeaderAndNoUnreachableSite() {
-        World world =
-                World.of(io.stretchc.cluster.status.World.healthy().look(), io.stretchc.cluster.status.World.TOPOLOGY);
+        World world = World.of(
+                io.stretchc.cluster.status.World.healthy().snapshot(), io.stretchc.cluster.status.World.TOPOLOGY);
 
         assertThat(world.cuts()).isEmpty();
         assertThat(world.meta().leader()).isEqualTo(new ServerName("emea_1"));
@@ -56,7 +56,7 @@ class WorldReaderTest {
         var arbiter = new ServerName("emea_4");
         List<ServerName> alive = Worlds.names("emea_1 emea_2 emea_3");
         List<Action> plan = List.of(
-                new TakeCensus(List.of(US)),
+                new PreflightCheck(List.of(US)),
                 new AttestLost(US),
                 new StartServer(arbiter, Role.ARBITER, EMEA, true),
                 new AwaitMetaLeader(),
@@ -69,7 +69,7 @@ class WorldReaderTest {
                 new RemovePeer(arbiter),
                 new StopServer(arbiter, Role.ARBITER));
 
-        assertThat(Bare.prove(world, plan, ReferencePlans.losses(world), new Scenario.Recover(US))
+        assertThat(BarePlans.prove(world, plan, ReferencePlans.losses(world), new Scenario.Recover(US))
                         .violations())
                 .isEmpty();
     }
@@ -79,13 +79,13 @@ class WorldReaderTest {
                 io.stretchc.cluster.status.World.healthy()
                         .killed("us_1", "us_2", "us_3")
                         .leaderless()
-                        .look(),
+                        .snapshot(),
                 io.stretchc.cluster.status.World.TOPOLOGY);
     }
 
     private static StreamGroup foo(World world) {
         return world.streams().values().stream()
-                .filter(s -> s.id().name().equals("foo") && !s.copies().isEmpty())
+                .filter(s -> s.id().name().equals("foo") && !s.peers().isEmpty())
                 .findFirst()
                 .orElseThrow();
     }

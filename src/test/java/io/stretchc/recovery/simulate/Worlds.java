@@ -4,8 +4,8 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.simulate.StreamGroup.Change;
-import io.stretchc.recovery.simulate.StreamGroup.Copy;
+import io.stretchc.recovery.simulate.StreamGroup.PeerChange;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -106,11 +106,12 @@ public final class Worlds {
     }
 
     Worlds stream(String name, String tags, String servers) {
-        var copies = new TreeMap<ServerName, Copy>();
+        var copies = new TreeMap<ServerName, Replica>();
         List<ServerName> members = names(servers);
-        members.forEach(stream -> copies.put(stream, new Copy(5)));
+        members.forEach(stream -> copies.put(stream, new Replica(5)));
         var id = new StreamId(ACCOUNT, name);
-        streams.put(id, new StreamGroup(id, members.size(), List.of(tags), copies, members.get(0), false, Change.NONE));
+        streams.put(
+                id, new StreamGroup(id, members.size(), List.of(tags), copies, members.get(0), false, PeerChange.NONE));
         return this;
     }
 
@@ -142,9 +143,9 @@ public final class Worlds {
         }
         var seen = new TreeMap<StreamId, StreamGroup>();
         for (StreamGroup stream : world.streams().values()) {
-            var copies = new TreeMap<>(stream.copies());
+            var copies = new TreeMap<>(stream.peers());
             var here = world.here();
-            copies.replaceAll((k, c) -> here.contains(k) ? c : Copy.UNSEEN);
+            copies.replaceAll((k, c) -> here.contains(k) ? c : Replica.UNKNOWN);
             seen.put(stream.id(), stream.withPeers(copies, stream.leader(), stream.change()));
         }
         return world.with(seen).settled();

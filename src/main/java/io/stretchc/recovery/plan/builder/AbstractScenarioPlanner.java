@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
@@ -9,19 +9,19 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
@@ -119,7 +119,7 @@ public abstract class AbstractScenarioPlanner {
         for (ServerModel server : servers) {
             steps.servers()
                     .start(server, Store.EMPTY, Readiness.CURRENT_MEMBER)
-                    .requires(new Answering(List.copyOf(members)), new MetaCurrent(List.copyOf(members)))
+                    .requires(new JetStreamEnabled(List.copyOf(members)), new MetaCurrent(List.copyOf(members)))
                     .addWithReason(reason);
             members.add(server.name());
         }
@@ -166,7 +166,7 @@ public abstract class AbstractScenarioPlanner {
                     .addWithReason("A server that leaves must not lead.");
         }
         List<Condition> othersAreHealthy =
-                List.of(new MetaLeaderAmong(staying), new Answering(staying), new MetaCurrent(staying));
+                List.of(new MetaLeaderAmong(staying), new JetStreamEnabled(staying), new MetaCurrent(staying));
         for (ServerName server : servers) {
             boolean running = context.isRunning(server);
             if (context.isMetaMember(server)) {
@@ -205,7 +205,7 @@ public abstract class AbstractScenarioPlanner {
     /** Moves the leader of a stream that the plan creates to its preferred site. Any peer may lead a new stream. */
     protected final void moveLeaderToPreferredSite(StreamSpec created) {
         List<ServerName> possiblePeers =
-                placements.candidates(context.topology().tags(created));
+                placements.candidates(context.topology().placementTags(created));
         moveLeaderIfPossible(
                 StreamId.of(created),
                 placements.inPreferredSite(created, possiblePeers),
@@ -281,7 +281,7 @@ public abstract class AbstractScenarioPlanner {
             return new PlanResult.NothingToDo(nothingToDoReason);
         }
         List<ServerName> started = allSteps.stream()
-                .flatMap(step -> Stream.ofNullable(step.action().starts()))
+                .flatMap(step -> Stream.ofNullable(step.action().startedServer()))
                 .toList();
         new CommonWarnings(context, findings).addAll(Lists.concat(serversExpectedToBeDown(), started));
         return finish(new Strategy(null, strategy));
@@ -300,8 +300,8 @@ public abstract class AbstractScenarioPlanner {
         Action action = step.action();
         boolean mayBeRedundant = action.is(WAITS)
                 || action.is(MOVES_LEADER)
-                || action.is(COUNTS_SERVERS)
-                || action.starts() != null
+                || action.is(CHECKS_REACHABILITY)
+                || action.startedServer() != null
                 || step.after().isEmpty();
         return mayBeRedundant && step.after().stream().allMatch(condition -> condition.holds(context.snapshot()));
     }

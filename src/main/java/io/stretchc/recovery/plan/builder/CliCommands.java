@@ -2,9 +2,9 @@ package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.ReloadInstructions;
 import io.stretchc.recovery.steps.ShellWord;
@@ -43,7 +43,7 @@ final class CliCommands {
         return format(
                 "nats " + subcommand,
                 List.of(arguments),
-                cluster.access().system().orElse("SYS"));
+                cluster.access().systemAccountName().orElse("SYS"));
     }
 
     String forStream(StreamId stream, String subcommand) {
@@ -57,13 +57,13 @@ final class CliCommands {
     /** Formats a {@code nats stream} command. An operand that looks like an option is preceded by two dashes. */
     String inAccount(String account, String subcommand, List<String> options, String operand) {
         String separator = operand.startsWith("-") ? " -- " : " ";
-        return format("nats stream " + subcommand, options, account) + separator + ShellWord.of(operand);
+        return format("nats stream " + subcommand, options, account) + separator + ShellWord.quote(operand);
     }
 
     /** Servers accept a peer id instead of a name from 2.12.6 on. */
     String removeStreamPeer(StreamId stream, String peerNameOrId) {
         return "nats stream cluster peer-remove -f "
-                + ShellWord.line(contextOption(stream.account()), "--", stream.name(), peerNameOrId);
+                + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), peerNameOrId);
     }
 
     /**
@@ -74,7 +74,7 @@ final class CliCommands {
         String subject = "$JS.API.STREAM.CREATE." + stream.name();
         boolean looksLikeTemplate = subject.contains("{{") || config.contains("{{");
         String command = looksLikeTemplate ? "nats request --no-templates " : "nats request ";
-        return command + ShellWord.line(contextOption(stream.account()), subject, config);
+        return command + ShellWord.joinQuoted(contextOption(stream.account()), subject, config);
     }
 
     /**
@@ -91,23 +91,23 @@ final class CliCommands {
 
     /** Says which secret files a server needs beside its compiled configuration; empty if it needs none. */
     String secretsInstruction() {
-        List<String> topLevelNames = cluster.secrets().stream()
+        List<String> topLevelNames = cluster.secretFiles().stream()
                 .map(path -> path.replaceFirst("/.*", ""))
                 .distinct()
                 .toList();
         if (topLevelNames.isEmpty()) {
             return "";
         }
-        return Messages.text("put %s into OUT/%s, beside `accounts.conf`; then", topLevelNames, cluster.directory())
+        return Messages.format("put %s into OUT/%s, beside `accounts.conf`; then", topLevelNames, cluster.directory())
                 + " ";
     }
 
     String configFile(ServerModel model) {
-        return "OUT/" + cluster.directory() + "/" + model.file();
+        return "OUT/" + cluster.directory() + "/" + model.configPath();
     }
 
     static String describeHost(ServerModel model) {
-        return "in " + model.home() + ", on the host of " + model.name();
+        return "in " + model.declaredSite() + ", on the host of " + model.name();
     }
 
     static List<String> tagOptions(List<String> tags) {
@@ -120,7 +120,7 @@ final class CliCommands {
 
     private String format(String command, List<String> arguments, String account) {
         List<String> words = Lists.concat(arguments, List.of(contextOption(account)));
-        return command + " " + ShellWord.line(words.toArray(String[]::new));
+        return command + " " + ShellWord.joinQuoted(words.toArray(String[]::new));
     }
 
     /**

@@ -3,30 +3,30 @@ package io.stretchc.recovery.plan.builder;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
-import io.stretchc.recovery.steps.ClusterAction.TakeCensus;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.Listing;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.MetaCondition.NaturalQuorum;
-import io.stretchc.recovery.steps.MetaCondition.NoMetaLeader;
+import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderKnown;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaMember;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaPeer;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.recovery.steps.NameLists;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Running;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.release.ServerFact;
 import java.util.Collection;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class ClusterSteps {
     }
 
     public void addPreflightCheck(Collection<ServerName> reachable, Collection<ServerName> unreachable) {
-        addCensus(new TakeCensus(List.of()), reachable, unreachable, "every server that is left is listed once");
+        addCensus(new PreflightCheck(List.of()), reachable, unreachable, "every server that is left is listed once");
     }
 
     /**
@@ -66,12 +66,12 @@ public final class ClusterSteps {
         SiteName site = context.site();
         List<ServerName> lostServers = context.allNamesInSite();
         addCensus(
-                new TakeCensus(List.of(site)),
+                new PreflightCheck(List.of(site)),
                 context.survivors(),
                 lostServers,
                 "every survivor is listed once, and no server of the lost site");
         sequence.draft("attest-" + site, new AttestLost(site))
-                .requires(new Silent(lostServers))
+                .requires(new Unreachable(lostServers))
                 .manually("somebody who can see the site confirms that its servers are " + siteState)
                 .addWithReason(
                         "From outside, a site that is cut off looks like one that is dead, and the next steps let the"
@@ -80,15 +80,15 @@ public final class ClusterSteps {
     }
 
     private void addCensus(
-            TakeCensus action,
+            PreflightCheck action,
             Collection<ServerName> reachable,
             Collection<ServerName> unreachable,
             String expectation) {
         sequence.draft("census", action)
-                .ensures(new Answering(List.copyOf(reachable)))
+                .ensures(new JetStreamEnabled(List.copyOf(reachable)))
                 .ensures(new Running(
                         List.copyOf(context.serversWithoutJetStream().keySet())))
-                .ensures(new Silent(List.copyOf(unreachable)))
+                .ensures(new Unreachable(List.copyOf(unreachable)))
                 .manually(expectation, commands.inSystemAccount("server list"), commands.jetStreamReport())
                 .addWithReason("Before anything is done, it must be clear which servers answer.");
     }
@@ -96,7 +96,7 @@ public final class ClusterSteps {
     /** Adds a safety copy of the stores that hold the last replicas of streams. */
     public void addStoreCopies(List<ServerName> servers) {
         sequence.draft("copy-stores", new CopyStores(servers))
-                .requires(new Answering(servers))
+                .requires(new JetStreamEnabled(servers))
                 .safe("delete the copies")
                 .manually("copy the store directory of each of these servers while it runs; do not stop it")
                 .addWithReason(
@@ -105,24 +105,27 @@ public final class ClusterSteps {
 
     public StepDraft awaitMetaLeader() {
         return sequence.draft("await-leader", new AwaitMetaLeader())
-                .ensures(new MetaLed())
+                .ensures(new MetaLeaderElected())
                 .manually("one server has a star, and it is one of those that run", commands.jetStreamReport());
     }
 
     public StepDraft awaitCurrentMembers(Collection<ServerName> servers) {
         List<ServerName> members = List.copyOf(servers);
         return sequence.draft("await-members", new AwaitMembers(members))
-                .ensures(new MetaLed(), new MetaCurrent(members))
+                .ensures(new MetaLeaderElected(), new MetaCurrent(members))
                 .manually(
-                        "one server has a star, and all of these are listed as current: " + Listing.all(members),
+                        "one server has a star, and all of these are listed as current: " + NameLists.joinAll(members),
                         commands.jetStreamReport());
     }
 
     /** Lowers the quorum of the meta group for five minutes ({@code META.RESCUE}, from 2.15 on). */
     public StepDraft rescue(int quorum) {
         return sequence.draft("rescue", new RescueQuorum(quorum))
-                .requires(new Answering(context.survivors()), new Silent(context.allNamesInSite()), new NoMetaLeader())
-                .ensures(new MetaLed())
+                .requires(
+                        new JetStreamEnabled(context.survivors()),
+                        new Unreachable(context.allNamesInSite()),
+                        new NoMetaLeaderKnown())
+                .ensures(new MetaLeaderElected())
                 .disruptive("it ends by itself after five minutes")
                 .manually(
                         "an answer from each survivor with \"new_quorum\":" + quorum,
@@ -143,7 +146,7 @@ public final class ClusterSteps {
         projected.recordServerRemoval(server);
         return sequence.draft("remove-" + server, new RemovePeer(server))
                 .requires(preconditions)
-                .requires(new MetaLed())
+                .requires(new MetaLeaderElected())
                 .ensures(new NotMetaMember(server))
                 .irreversible()
                 .manually(
@@ -153,12 +156,12 @@ public final class ClusterSteps {
 
     /** Removes a server from the meta group, provided that it is still unreachable. */
     public StepDraft removeDeadMember(ServerName server, List<Condition> preconditions) {
-        return removeRunningMember(server, preconditions).requires(new Silent(List.of(server)));
+        return removeRunningMember(server, preconditions).requires(new Unreachable(List.of(server)));
     }
 
     public StepDraft removeUnnamedMember(String peerId) {
         return sequence.draft("remove-peer-" + peerId, new RemovePeerId(peerId))
-                .requires(new MetaLed())
+                .requires(new MetaLeaderElected())
                 .ensures(new NotMetaPeer(peerId))
                 .irreversible()
                 .manually(
@@ -172,7 +175,7 @@ public final class ClusterSteps {
      */
     public StepDraft moveMetaLeader(List<ServerName> candidates, String stepId) {
         StepDraft step = sequence.draft(stepId, new MoveMetaLeader(candidates))
-                .requires(new MetaLed())
+                .requires(new MetaLeaderElected())
                 .ensures(new MetaLeaderAmong(candidates))
                 .safe("step down again");
         String stepDown = "server raft step-down -f";
@@ -183,7 +186,8 @@ public final class ClusterSteps {
                     commands.inSystemAccount(stepDown, "--host=" + successor));
         }
         return step.manually(
-                "repeat it until the meta leader is " + Listing.any(candidates), commands.inSystemAccount(stepDown));
+                "repeat it until the meta leader is " + NameLists.joinAlternatives(candidates),
+                commands.inSystemAccount(stepDown));
     }
 
     /**
@@ -193,7 +197,7 @@ public final class ClusterSteps {
      */
     public StepDraft verify(@Nullable SiteName lostSite) {
         return sequence.draft("verify", new VerifyCluster(lostSite))
-                .requires(context.cluster().hasMetaGroup() ? List.of(new MetaLed()) : List.of())
+                .requires(context.cluster().hasMetaGroup() ? List.of(new MetaLeaderElected()) : List.of())
                 .manually("there is one meta leader, and every member answers", commands.jetStreamReport());
     }
 }

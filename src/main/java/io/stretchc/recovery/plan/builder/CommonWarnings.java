@@ -1,11 +1,11 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.Gap;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import java.util.Collection;
 import java.util.List;
 
@@ -28,7 +28,7 @@ final class CommonWarnings {
         if (context.hasSite()) {
             warnAboutOtherUnreachableServers(expectedToBeDown);
         }
-        if (context.census().mixedVersions()) {
+        if (context.census().hasMixedVersions()) {
             findings.warn("""
                     The servers run %s; the plan is for the oldest. Plans for mixed releases were not
                     tested.""", context.census().versions());
@@ -93,6 +93,6 @@ final class CommonWarnings {
         Gap first = gaps.get(0);
         findings.warn("""
                     The snapshot has %s, and the plan does not cover what was not seen. If you can mend that, do so, and make the
-                    plan again. %s: %s""", count, introduction, Messages.sentence(first.subject() + ": " + first.reason()));
+                    plan again. %s: %s""", count, introduction, Messages.sanitizeSentence(first.subject() + ": " + first.reason()));
     }
 }

@@ -1,17 +1,17 @@
 package io.stretchc.recovery.plan.builder;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
-import static io.stretchc.recovery.steps.Trait.MAKES_ANEW;
+import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ShellWord;
@@ -56,7 +56,7 @@ final class ConsumerLosses {
     }
 
     private void recordEffects(Action action) {
-        Peer removedMember = action.leavesMetaGroup();
+        Peer removedMember = action.removedMetaPeer();
         if (removedMember != null && removedMember.name() != null) {
             removedServers.add(removedMember.name());
         }
@@ -64,10 +64,10 @@ final class ConsumerLosses {
         if (stream == null) {
             return;
         }
-        Peer removedPeer = action.leavesStream();
-        if (action.is(MAKES_ANEW) && action.backup() != null) {
+        Peer removedPeer = action.removedStreamPeer();
+        if (action.is(RECREATES_STREAM) && action.backup() != null) {
             restoredStreams.add(stream);
-        } else if (action.is(MAKES_ANEW)) {
+        } else if (action.is(RECREATES_STREAM)) {
             recreatedStreams.add(stream);
         } else if (action.is(CHANGES_REPLICAS) || removedPeer != null) {
             streamsWithNewPeers.add(stream);
@@ -102,7 +102,7 @@ final class ConsumerLosses {
         if (streams.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                     Nobody lists the consumers of %s now. Those whose copies are all on silent servers start anew by their
                     `deliver_policy`, although this plan does not name them. `stretchc.json` in a backup of the stream has
                     their positions.""", streams));
@@ -115,24 +115,27 @@ final class ConsumerLosses {
             return Optional.empty();
         }
         List<ConsumerState> consumers = stream.consumers().stream()
-                .filter(consumer -> consumer.durable() && consumer.replicas() == 1 && !consumer.away(this::isReachable))
+                .filter(consumer ->
+                        consumer.durable() && consumer.replicas() == 1 && !consumer.hasLostQuorum(this::isReachable))
                 .toList();
         if (consumers.isEmpty()) {
             return Optional.empty();
         }
-        String reason = Messages.text(
+        String reason = Messages.format(
                 """
                     A server leaves the stream, and a consumer with one replica can then start anew on another server: what was
                     acknowledged may be delivered again. To keep the position, first give it as many replicas as the stream has:
-                    `nats consumer edit --replicas=%s %s`.""", replicas, ShellWord.line(stream.name(), consumers.get(0).name()));
-        return Optional.of(entry(stream, consumers, ConsumerLoss.Fate.LOST, reason));
+                    `nats consumer edit --replicas=%s %s`.""",
+                replicas, ShellWord.joinQuoted(stream.name(), consumers.get(0).name()));
+        return Optional.of(entry(stream, consumers, ConsumerLoss.Outcome.LOST, reason));
     }
 
     /** Finds the consumers that have no quorum or whose stream is replaced, with one entry for each outcome. */
     private List<ConsumerLoss> findUnavailableConsumers(StreamState stream) {
-        var byOutcome = new EnumMap<ConsumerLoss.Fate, List<ConsumerState>>(ConsumerLoss.Fate.class);
+        var byOutcome = new EnumMap<ConsumerLoss.Outcome, List<ConsumerState>>(ConsumerLoss.Outcome.class);
         for (ConsumerState consumer : stream.consumers()) {
-            if (consumer.counts() && (isRecreatedOrRestored(stream) || consumer.away(this::isReachable))) {
+            if (consumer.mayBeDurable()
+                    && (isRecreatedOrRestored(stream) || consumer.hasLostQuorum(this::isReachable))) {
                 byOutcome
                         .computeIfAbsent(predictOutcome(stream, consumer), outcome -> new ArrayList<>())
                         .add(consumer);
@@ -144,26 +147,26 @@ final class ConsumerLosses {
         return losses;
     }
 
-    private ConsumerLoss.Fate predictOutcome(StreamState stream, ConsumerState consumer) {
+    private ConsumerLoss.Outcome predictOutcome(StreamState stream, ConsumerState consumer) {
         StreamId id = StreamId.of(stream);
         if (restoredStreams.contains(id)) {
-            return ConsumerLoss.Fate.GOES_BACK;
+            return ConsumerLoss.Outcome.GOES_BACK;
         }
         if (recreatedStreams.contains(id)) {
-            return ConsumerLoss.Fate.LOST;
+            return ConsumerLoss.Outcome.LOST;
         }
         boolean losesUnreachablePeers = isLossPermanent
                 || streamsWithNewPeers.contains(id)
                 || unreachablePeers(stream, consumer).stream().anyMatch(removedServers::contains);
         if (!losesUnreachablePeers) {
-            return ConsumerLoss.Fate.WAITS;
+            return ConsumerLoss.Outcome.WAITS;
         }
         return consumer.members().stream().anyMatch(this::isReachable)
-                ? ConsumerLoss.Fate.KEPT
-                : ConsumerLoss.Fate.LOST;
+                ? ConsumerLoss.Outcome.KEPT
+                : ConsumerLoss.Outcome.LOST;
     }
 
-    private String explain(StreamState stream, List<ConsumerState> consumers, ConsumerLoss.Fate outcome) {
+    private String explain(StreamState stream, List<ConsumerState> consumers, ConsumerLoss.Outcome outcome) {
         var unreachable = new TreeSet<ServerName>();
         consumers.forEach(consumer -> unreachable.addAll(unreachablePeers(stream, consumer)));
         return switch (outcome) {
@@ -174,7 +177,7 @@ final class ConsumerLosses {
             case GOES_BACK ->
                 "They come back with the stream, at the positions in its backup: what was acknowledged later may be"
                         + " delivered again. Consumers that are younger than the backup are lost.";
-            case WAITS -> Messages.text("""
+            case WAITS -> Messages.format("""
                     The copies are away with %s. Nothing is delivered until %s [is|are] back; with the data that was there,
                     delivery then goes on from the position.""", namesOrPlaceholder(unreachable), namesOrPlaceholder(unreachable));
         };
@@ -185,26 +188,27 @@ final class ConsumerLosses {
             return "The stream is created anew, without them. Their applications must create them again, and delivery"
                     + " starts anew.";
         }
-        String holders = unreachable.isEmpty() ? "" : ", only one that does not (" + Messages.all(unreachable) + ")";
+        String holders =
+                unreachable.isEmpty() ? "" : ", only one that does not (" + Messages.quoteAll(unreachable) + ")";
         String alternative = "";
         if (!isLossPermanent) {
-            alternative = Messages.text("""
+            alternative = Messages.format("""
                     To keep the position, do not apply this plan, and start %s instead.""", namesOrPlaceholder(unreachable));
         }
-        String explanation = Messages.text("""
+        String explanation = Messages.format("""
                     No server that answers has a copy%s. With other servers, delivery starts anew by the `deliver_policy`: what
                     was acknowledged may be delivered again. %s""", holders, alternative);
         return explanation.strip();
     }
 
-    /** Returns a value for {@link Messages#text}, which needs the collection itself to choose singular or plural. */
+    /** Returns a value for {@link Messages#format}, which needs the collection itself to choose singular or plural. */
     private static Object namesOrPlaceholder(Set<ServerName> servers) {
         return servers.isEmpty() ? "the silent servers" : servers;
     }
 
     /** Returns the unreachable peers of a consumer, or those of its stream if no server reports the consumer. */
     private List<ServerName> unreachablePeers(StreamState stream, ConsumerState consumer) {
-        List<Member> peers = consumer.unseen() ? stream.members() : consumer.members();
+        List<Member> peers = consumer.isListedOnly() ? stream.members() : consumer.members();
         return peers.stream()
                 .filter(peer -> !isReachable(peer))
                 .flatMap(peer -> Stream.ofNullable(peer.name()))
@@ -221,7 +225,7 @@ final class ConsumerLosses {
     }
 
     private static ConsumerLoss entry(
-            StreamState stream, List<ConsumerState> consumers, ConsumerLoss.Fate outcome, String reason) {
+            StreamState stream, List<ConsumerState> consumers, ConsumerLoss.Outcome outcome, String reason) {
         List<String> names = consumers.stream().map(ConsumerState::name).toList();
         return new ConsumerLoss(stream.account(), stream.name(), names, outcome, reason);
     }

@@ -4,9 +4,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.snapshot.StreamState.Copy;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
@@ -62,7 +62,7 @@ final class CopyingStreams {
         List<StreamState> ahead = copyingFrom(loss.id()).stream()
                 .filter(stream -> mayHaveLostMessages(stream, loss))
                 .toList();
-        if (ahead.isEmpty() || loss.fate().whole()) {
+        if (ahead.isEmpty() || loss.impact().keepsAllMessages()) {
             return loss;
         }
         boolean sourcesRestart = ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version);
@@ -71,17 +71,17 @@ final class CopyingStreams {
         List<String> stalled = names(ahead.stream()
                 .filter(stream -> stream.config().subjects().isEmpty() && !copyingAgain.contains(stream.name())));
 
-        var sentences = new ArrayList<>(List.of(loss.why()));
-        sentences.add(Messages.text("""
+        var sentences = new ArrayList<>(List.of(loss.reason()));
+        sentences.add(Messages.format("""
                     What was copied from it is still in %s: save that with `stretchc backup`.""", names(ahead.stream())));
         if (!stalled.isEmpty()) {
-            sentences.add(Messages.text("""
+            sentences.add(Messages.format("""
                     %s [copies|copy] nothing more until this stream has passed the last of these messages, and never
                     [gets|get] what it stores until then. When this plan is done, create another copy beside [it|them]:
-                    `nats stream copy %s`.""", stalled, ShellWord.line(stalled.get(0), stalled.get(0) + "_2")));
+                    `nats stream copy %s`.""", stalled, ShellWord.joinQuoted(stalled.get(0), stalled.get(0) + "_2")));
         }
         if (!copyingAgain.isEmpty() && loss.backup() != null) {
-            sentences.add(Messages.text(
+            sentences.add(Messages.format(
                     "On nats-server %s, %s [takes|take] all restored messages once more.", version, copyingAgain));
         }
         return loss.withReason(String.join(" ", sentences));
@@ -89,9 +89,11 @@ final class CopyingStreams {
 
     /** A mirror has the sequences of its origin, so they can be compared. A sourcing stream has its own. */
     private static boolean mayHaveLostMessages(StreamState stream, LossEntry loss) {
-        Stream<Copy> replicasWithMessages = stream.now().copies().stream().filter(replica -> replica.messages() > 0);
+        Stream<Replica> replicasWithMessages =
+                stream.now().replicas().stream().filter(replica -> replica.messages() > 0);
         if (hasSources(stream)) {
-            return loss.fate().gone() && replicasWithMessages.findAny().isPresent();
+            return loss.impact().hasNoSurvivor()
+                    && replicasWithMessages.findAny().isPresent();
         }
         long recoveredSequence =
                 loss.backup() == null ? loss.lastSequence() : loss.backup().lastSequence();

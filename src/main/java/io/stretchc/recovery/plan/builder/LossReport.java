@@ -1,13 +1,13 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.OptionalLong;
@@ -28,10 +28,12 @@ public final class LossReport {
     }
 
     private static String describeMinority(StreamAssessment stream) {
-        String extent = " up to sequence " + stream.lastSequence() + " (" + Messages.count(stream.messages(), "message")
-                + "); what the lost majority acknowledged after that";
+        String extent =
+                " up to sequence " + stream.lastSequence() + " (" + Messages.formatCount(stream.messages(), "message")
+                        + "); what the lost majority acknowledged after that";
         if (stream.holders().size() == 1) {
-            return "The only copy left, on " + Messages.of(stream.holders().get(0)) + ", goes" + extent + " is lost.";
+            return "The only copy left, on " + Messages.quote(stream.holders().get(0)) + ", goes" + extent
+                    + " is lost.";
         }
         return "The survivors hold it" + extent + " without them is lost.";
     }
@@ -77,13 +79,13 @@ public final class LossReport {
             outcome = "they may be in " + sitesAfter + " sites only.";
         }
         String reason = "Its replicas are in " + sitesBefore + " sites now. When this plan is done, " + outcome;
-        return entry(stream, LossEntry.Fate.FEWER_SITES, stream.holders(), reason);
+        return entry(stream, LossEntry.Impact.FEWER_SITES, stream.holders(), reason);
     }
 
     static LossEntry forFewerReplicas(StreamAssessment stream, int replicasAfter) {
         String reason = "It has " + stream.replicas() + " replicas now. When this plan is done, "
                 + describeReplicas(replicasAfter);
-        return entry(stream, LossEntry.Fate.FEWER_REPLICAS, stream.holders(), reason);
+        return entry(stream, LossEntry.Impact.FEWER_REPLICAS, stream.holders(), reason);
     }
 
     private static String describeReplicas(int replicas) {
@@ -102,12 +104,12 @@ public final class LossReport {
         List<String> settings = changes.stream().map(SettingChange::name).toList();
         String amount = isUpperBound ? "up to " + deleted : String.valueOf(deleted);
         String caveat = isUpperBound ? " (an upper bound: only the server knows which of them are affected)" : "";
-        String reason = Messages.text("""
-                    Changing %s deletes %s of the %s stored now%s. Messages that arrive before `apply` may be deleted too.""", settings, amount, Messages.count(messages, "message"), caveat);
+        String reason = Messages.format("""
+                    Changing %s deletes %s of the %s stored now%s. Messages that arrive before `apply` may be deleted too.""", settings, amount, Messages.formatCount(messages, "message"), caveat);
         return new LossEntry(
                 stream.account(),
                 stream.name(),
-                LossEntry.Fate.MESSAGES_DELETED,
+                LossEntry.Impact.MESSAGES_DELETED,
                 stream.holders(),
                 messages,
                 stream.lastSequence(),
@@ -117,14 +119,14 @@ public final class LossReport {
     }
 
     /** Describes a stream without a leader whose peers lack messages that a former peer still has. */
-    static LossEntry forOrphanedReplica(StreamAssessment stream, Copy replica) {
-        String reason = "It has no leader, and only " + Messages.of(replica.server())
+    static LossEntry forOrphanedReplica(StreamAssessment stream, Replica replica) {
+        String reason = "It has no leader, and only " + Messages.quote(replica.server())
                 + ", which is leaving it, has all its messages. Copy the store of that server before you approve this"
                 + " plan.";
         return new LossEntry(
                 stream.account(),
                 stream.name(),
-                LossEntry.Fate.ONE_COPY_ALIVE,
+                LossEntry.Impact.ONE_COPY_ALIVE,
                 List.of(replica.server()),
                 replica.messages(),
                 replica.lastSequence(),
@@ -134,7 +136,7 @@ public final class LossReport {
 
     /** Creates an entry with the message count and the last sequence of the stream's best replica. */
     public static LossEntry entry(
-            StreamAssessment stream, LossEntry.Fate impact, List<ServerName> survivors, String reason) {
+            StreamAssessment stream, LossEntry.Impact impact, List<ServerName> survivors, String reason) {
         return new LossEntry(
                 stream.account(),
                 stream.name(),

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
-import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.Lists;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +24,13 @@ record ManualUpdate(List<String> options, String remark) {
 
     /**
      * Preserves the other settings, and records the stream's home in its metadata as {@code apply} does (see {@link
-     * StreamHome}). Since {@code --metadata} replaces all keys, a stream with keys of its own gets a remark instead.
+     * OriginalPlacement}). Since {@code --metadata} replaces all keys, a stream with keys of its own gets a remark instead.
      */
     static ManualUpdate recordingHome(String configJson, List<String> newTags, int newReplicas) {
         ManualUpdate preserving = preserving(configJson);
-        Map<String, String> metadata = StreamHome.metadata(configJson, newTags, newReplicas);
+        Map<String, String> metadata = OriginalPlacement.metadataAfterChange(configJson, newTags, newReplicas);
         List<String> homeEntries = metadata.entrySet().stream()
-                .filter(entry -> StreamHome.isReservedKey(entry.getKey()))
+                .filter(entry -> OriginalPlacement.isReservedKey(entry.getKey()))
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
         if (homeEntries.isEmpty()) {
@@ -39,7 +39,7 @@ record ManualUpdate(List<String> options, String remark) {
         if (homeEntries.size() < metadata.size()) {
             return new ManualUpdate(
                     preserving.options(),
-                    "; for a later failback, also add the metadata " + Messages.all(homeEntries)
+                    "; for a later failback, also add the metadata " + Messages.quoteAll(homeEntries)
                             + " with `nats stream edit --interactive`, as `apply` does");
         }
         List<String> metadataOptions =

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.cluster.status.Declared;
-import io.stretchc.compiler.compile.StreamHome;
-import io.stretchc.language.diag.Messages;
-import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.cluster.status.DeclaredStreamIndex;
+import io.stretchc.compiler.compile.OriginalPlacement;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
 import java.util.Collection;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class PlacementWarnings {
         if (affected.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                     The topology does not declare %s, and a recovery, an evacuation or a fallback may have moved [it. Its|them.
                     Their] former placement is not recorded, so it stays as it is. To place a stream, declare it and use `stretchc
                     plan home`, or use %s.""", names(affected), spreadCommand(context, affected)));
@@ -39,7 +39,7 @@ public final class PlacementWarnings {
      */
     public static Optional<String> describeManualFailback(
             PlanningContext context, Collection<StreamAssessment> movedStreams, String failbackCommand) {
-        boolean canRecordHome = StreamHome.noted(/* hasDeclaredPlacement= */ false, context.version());
+        boolean canRecordHome = OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
         List<StreamAssessment> affected = movedStreams.stream()
                 .filter(stream -> !context.hasDeclaredPlacement(stream))
                 .toList();
@@ -49,7 +49,7 @@ public final class PlacementWarnings {
         String commands = affected.stream()
                 .map(stream -> moveBackCommand(context, stream))
                 .collect(Collectors.joining(", "));
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                     `stretchc %s` leaves %s where this plan moves [it|them], since the topology does not declare [it|them].
                     Afterwards, give [it its|them their] former placement again: %s.""", failbackCommand, names(affected), commands));
     }
@@ -65,12 +65,12 @@ public final class PlacementWarnings {
         int replicas =
                 streams.stream().mapToInt(StreamAssessment::replicas).max().orElse(0);
         return editCommand(
-                streams, context.declaredStreams().spreading(replicas).orElse(List.of("TAG")));
+                streams, context.declaredStreams().findSpreadingTags(replicas).orElse(List.of("TAG")));
     }
 
     private static String editCommand(List<StreamAssessment> streams, List<String> tags) {
-        String name = streams.size() == 1 ? ShellWord.of(streams.get(0).name()) : "NAME";
-        return "`nats stream edit " + name + " " + Declared.options(tags) + "`";
+        String name = streams.size() == 1 ? ShellWord.quote(streams.get(0).name()) : "NAME";
+        return "`nats stream edit " + name + " " + DeclaredStreamIndex.toTagOptions(tags) + "`";
     }
 
     private static List<String> names(List<StreamAssessment> streams) {

@@ -6,20 +6,20 @@ import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Repair;
@@ -136,16 +136,16 @@ final class PlanAssembler {
         for (Step step : sequence.steps()) {
             Action action = step.action();
             if (action.stream() != null
-                    && (action.is(MOVES_LEADER) || action.is(CHANGES_REPLICAS) || action.leavesStream() != null)) {
+                    && (action.is(MOVES_LEADER) || action.is(CHANGES_REPLICAS) || action.removedStreamPeer() != null)) {
                 changedStreams.add(action.stream());
             }
-            Peer removed = action.leavesMetaGroup();
+            Peer removed = action.removedMetaPeer();
             if (removed != null && removed.name() != null) {
                 removedServers.add(removed.name());
             }
         }
         List<StreamState> steppedDown = sequence.steps().stream()
-                .flatMap(step -> step.action().copyingStreams().stream())
+                .flatMap(step -> step.action().sourcingStreams().stream())
                 .distinct()
                 .filter(stream -> !changedStreams.contains(stream))
                 .flatMap(stream -> stream.in(context.snapshot()).stream())
@@ -174,7 +174,7 @@ final class PlanAssembler {
 
     private void addLeaderMove(StreamState stream, PlacementSearch placements, Set<ServerName> removedServers) {
         List<ServerName> holders =
-                stream.now().copies().stream().map(Copy::server).toList();
+                stream.now().replicas().stream().map(Replica::server).toList();
         List<ServerName> preferred = Lists.without(placements.inPreferredSite(stream, holders), removedServers);
         if (!preferred.isEmpty() && preferred.size() < holders.size()) {
             streamSteps.moveLeader(StreamId.of(stream), preferred).addWithReason("Its placement prefers this site.");
@@ -206,7 +206,7 @@ final class PlanAssembler {
             if (reported.contains(stream.id())) {
                 continue;
             }
-            Optional<Copy> orphaned = stream.orphanedReplica();
+            Optional<Replica> orphaned = stream.orphanedReplica();
             if (orphaned.isPresent()) {
                 losses.add(LossReport.forOrphanedReplica(stream, orphaned.get()));
             } else if (scenario.lost() == null && projected.hasNewPeers(stream)) {
@@ -251,7 +251,7 @@ final class PlanAssembler {
         describeDerivedStandbys().ifPresent(warnings::add);
         consumerLosses.describeUnlistedConsumers().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);
-        Repair.announced(sequence.steps()).ifPresent(warnings::add);
+        Repair.describePossibleRepairs(sequence.steps()).ifPresent(warnings::add);
         return warnings;
     }
 
@@ -260,7 +260,7 @@ final class PlanAssembler {
         var capacity = new MoveCapacity(context, PlacementSearch.amongSurvivors(context));
         return projected.moves().stream()
                 .flatMap(move -> capacity.reserve(move.stream(), move.tags()).stream())
-                .map(shortage -> shortage.sentence() + " Make room first, or the step may fail.")
+                .map(shortage -> shortage.problem() + " Make room first, or the step may fail.")
                 .toList();
     }
 
@@ -268,16 +268,16 @@ final class PlanAssembler {
     private List<String> describeMemoryStreamsLostByRestart() {
         var warnings = new ArrayList<String>();
         for (StreamAssessment stream : context.streams()) {
-            Optional<Copy> lostReplica = stream.state().onlyInMemory().stream()
+            Optional<Replica> lostReplica = stream.state().findSoleMemoryReplica().stream()
                     .filter(replica -> projected.isRestarted(replica.server()))
                     .findFirst();
             if (lostReplica.isPresent() && !projected.isMovedOrScaled(stream.id())) {
-                Copy replica = lostReplica.get();
-                warnings.add(Messages.text(
+                Replica replica = lostReplica.get();
+                warnings.add(Messages.format(
                         """
                     This plan restarts `%s`. Only that server has the messages of %s, and it has them in memory: %s
                     [message is|messages are] lost. To keep them, run `nats stream edit --replicas=3 %s`, then make a
-                    new plan.""", replica.server(), stream.id(), replica.messages(), ShellWord.of(stream.name())));
+                    new plan.""", replica.server(), stream.id(), replica.messages(), ShellWord.quote(stream.name())));
             }
         }
         return warnings;
@@ -289,7 +289,7 @@ final class PlanAssembler {
         }
         return context.streams(stream -> stream.leader() != null && projected.isEverScaledToOne(stream))
                 .filter(stream -> CopyingStreams.hasSources(stream.state()))
-                .map(stream -> Messages.text("""
+                .map(stream -> Messages.format("""
                     `%s` takes messages from other streams. While it is scaled to one replica, nats-server %s can leave out
                     some that arrive just then, for good. To copy all, let no client write to its sources during that
                     step.""", stream.name(), context.version()))
@@ -298,19 +298,19 @@ final class PlanAssembler {
 
     /** Says where the standbys will run that the plan starts although the topology does not declare them. */
     private Optional<String> describeDerivedStandbys() {
-        List<String> locations = context.cluster().reserves().stream()
-                .filter(standby -> standby.derived() && isStarted(standby))
-                .map(standby -> Messages.text(
+        List<String> locations = context.cluster().standbys().stream()
+                .filter(standby -> standby.isDerived() && isStarted(standby))
+                .map(standby -> Messages.format(
                         "%s `%s` at %s (route port %s)",
                         standby.role().title(),
                         standby.name(),
-                        standby.client(),
-                        standby.route().port()))
+                        standby.clientAddress(),
+                        standby.routeAddress().port()))
                 .toList();
         if (locations.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                     This plan starts standby servers that the topology does not declare: %s. `apply` writes their
                     configurations. Check that these ports are free and open, and that the host has any certificates and
                     variables that they need.""", String.join(", ", locations)));
@@ -320,7 +320,7 @@ final class PlanAssembler {
         return sequence.steps().stream()
                 .map(Step::action)
                 .anyMatch(action ->
-                        action.role() == standby.role() && standby.name().equals(action.starts()));
+                        action.role() == standby.role() && standby.name().equals(action.startedServer()));
     }
 
     private Optional<String> describeTransferVolume() {
@@ -331,7 +331,7 @@ final class PlanAssembler {
         if (gigabytes <= 0) {
             return Optional.empty();
         }
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                     Moving streams copies up to %s GB between servers, which takes %s min at 100 MB/s.""", gigabytes, gigabytes / GIGABYTES_PER_MINUTE + 1));
     }
 }

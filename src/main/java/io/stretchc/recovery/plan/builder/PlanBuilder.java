@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.context.PlanningContext;
 
 /**
  * Builds the steps of one plan through three factories that share the step sequence and the projected state.

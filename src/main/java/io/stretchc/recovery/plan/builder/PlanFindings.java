@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan.builder;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -30,10 +30,10 @@ public final class PlanFindings {
         return !refusals.isEmpty();
     }
 
-    /** Adds a warning from a template as in {@link Messages#text}. */
+    /** Adds a warning from a template as in {@link Messages#format}. */
     @FormatMethod
     public void warn(@FormatString String template, @Nullable Object... values) {
-        addWarning(Messages.text(template, values));
+        addWarning(Messages.format(template, values));
     }
 
     /** Adds a warning that is already formatted. */

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collections;

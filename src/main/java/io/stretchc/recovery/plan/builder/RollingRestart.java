@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

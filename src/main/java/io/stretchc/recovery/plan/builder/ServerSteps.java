@@ -4,26 +4,26 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.ConfigureServer;
-import io.stretchc.recovery.steps.MetaCondition.MajorityWithout;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaMember;
+import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Reconfigured;
 import io.stretchc.recovery.steps.ServerCondition.Restarted;
 import io.stretchc.recovery.steps.ServerCondition.Running;
-import io.stretchc.recovery.steps.ServerCondition.RunsRelease;
+import io.stretchc.recovery.steps.ServerCondition.RunsVersion;
 import io.stretchc.recovery.steps.ServerCondition.ServerTagged;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
@@ -66,20 +66,21 @@ public final class ServerSteps {
         ServerName server = model.name();
         List<ServerName> self = List.of(server);
         projected.recordServerTags(server, model.tags());
-        var action = new StartServer(server, model.role(), Objects.requireNonNull(model.home()), store == Store.EMPTY);
+        var action = new StartServer(
+                server, model.role(), Objects.requireNonNull(model.declaredSite()), store == Store.EMPTY);
         String undo = context.isMetaMember(server) ? "stop it again" : "remove it from the meta group, then stop it";
-        String instruction = Messages.text(
+        String instruction = Messages.format(
                 """
                     in %s, as %s: %sstart `nats-server -c %s`, where OUT is the output directory of `stretchc compile` or
                     `stretchc arbiter`; its store is %s%s""",
-                model.home(),
+                model.declaredSite(),
                 server,
                 commands.secretsInstruction(),
                 commands.configFile(model),
                 model.storeDir(),
                 describeStore(model, store));
         return sequence.draft("start-" + server, action)
-                .ensures(model.votes() ? new Answering(self) : new Running(self))
+                .ensures(model.votes() ? new JetStreamEnabled(self) : new Running(self))
                 .ensures(readiness == Readiness.CURRENT_MEMBER ? List.of(new MetaCurrent(self)) : List.of())
                 .safe(undo)
                 .manually(instruction);
@@ -96,7 +97,7 @@ public final class ServerSteps {
     public StepDraft stopPermanently(ServerName server, Role role) {
         return sequence.draft("stop-" + server, new StopServer(server, role))
                 .requires(new NotMetaMember(server))
-                .ensures(new Silent(List.of(server)))
+                .ensures(new Unreachable(List.of(server)))
                 .safe("start it again, under another name")
                 .manually("stop " + describeProcess(server) + ", and keep it from starting again");
     }
@@ -104,7 +105,7 @@ public final class ServerSteps {
     /** Stops a server under whose name a later step starts a process. The caller adds the preconditions. */
     public StepDraft stopTemporarily(ServerName server, Role role) {
         return sequence.draft("stop-" + server, new StopServer(server, role))
-                .ensures(new Silent(List.of(server)))
+                .ensures(new Unreachable(List.of(server)))
                 .disruptive("start it again")
                 .manually("stop " + describeProcess(server) + ", until a later step");
     }
@@ -113,9 +114,8 @@ public final class ServerSteps {
     public StepDraft restart(ServerName server, List<ServerName> otherMembers) {
         String processId = context.snapshot().server(server).orElseThrow().now().id();
         return sequence.draft("restart-" + server, new RestartServer(server, context.roleOf(server)))
-                .requires(new MetaLed(), new Answering(otherMembers), new MajorityWithout(server))
-                .ensures(
-                        new Restarted(server, processId), new MetaCurrent(List.of(server)), new MajorityWithout(server))
+                .requires(new MetaLeaderElected(), new JetStreamEnabled(otherMembers), new QuorumWithout(server))
+                .ensures(new Restarted(server, processId), new MetaCurrent(List.of(server)), new QuorumWithout(server))
                 .disruptive("nothing to undo")
                 .manually("restart " + describeProcess(server)
                         + " with SIGTERM (not in lame duck mode); do not change its" + " configuration and its store");
@@ -129,15 +129,15 @@ public final class ServerSteps {
     public StepDraft upgrade(ServerModel model, UpgradeServer action, List<ServerName> otherServers) {
         ServerName server = action.server();
         String featureFlag = action.guarded() ? ", and with this line added: `" + UpgradeServer.FLAG + "`" : "";
-        String undo = Messages.text("""
+        String undo = Messages.format("""
                     start nats-server %s again, with the same store and the former configuration, before anybody uses
                     what only %s has""", action.from(), action.to());
-        String instruction = Messages.text("""
+        String instruction = Messages.format("""
                     %s: stop nats-server in lame duck mode (`nats-server --signal ldm`), and when it has ended, start nats-server
                     %s with the same configuration and store%s""", CliCommands.describeHost(model), action.to(), featureFlag);
         return sequence.draft("upgrade-" + server + "-" + action.to(), action)
                 .requires(conditionsBeforeRestart(server, otherServers))
-                .ensures(new RunsRelease(server, action.to()))
+                .ensures(new RunsVersion(server, action.to()))
                 .ensures(conditionsAfterRestart(server))
                 .disruptive(undo)
                 .manually(instruction);
@@ -155,7 +155,7 @@ public final class ServerSteps {
         projected.recordServerTags(server, action.tags());
         String undo = "give it the former configuration again";
         var configReloaded = new Reconfigured(
-                server, Objects.requireNonNullElse(observed.now().configured(), ""));
+                server, Objects.requireNonNullElse(observed.now().configLoadTime(), ""));
         StepDraft step = sequence.draft("configure-" + server, action).ensures(new ServerTagged(server, action.tags()));
         if (action.restart()) {
             return step.requires(conditionsBeforeRestart(server, otherServers))
@@ -170,7 +170,7 @@ public final class ServerSteps {
         }
         return step.requires(
                         isInMetaGroup(server)
-                                ? List.of(new MetaLed(), new Answering(self))
+                                ? List.of(new MetaLeaderElected(), new JetStreamEnabled(self))
                                 : List.of(new Running(self)))
                 .ensures(configReloaded)
                 .safe(undo)
@@ -178,10 +178,10 @@ public final class ServerSteps {
     }
 
     private String describeConfiguring(ServerModel model, ConfigureServer action, String activation) {
-        String tagsLine = Tag.same(action.tags(), model.tags())
+        String tagsLine = Tag.areEquivalent(action.tags(), model.tags())
                 ? ""
                 : ", with the line " + CliCommands.serverTagsLine(action.tags());
-        return Messages.text("""
+        return Messages.format("""
                     %s: put %s, where OUT is the output directory of `stretchc compile`, in the place of its configuration%s, and
                     the files that it includes where it names them; check it with `nats-server -t -c FILE`; then %s""", CliCommands.describeHost(model), commands.configFile(model), tagsLine, activation);
     }
@@ -194,14 +194,12 @@ public final class ServerSteps {
     /** Every Raft group must keep its majority without the server. For a server in no group, the others must run. */
     private List<Condition> conditionsBeforeRestart(ServerName server, List<ServerName> otherServers) {
         return isInMetaGroup(server)
-                ? List.of(new Answering(otherServers), new MetaCurrent(otherServers), new MajorityWithout(server))
+                ? List.of(new JetStreamEnabled(otherServers), new MetaCurrent(otherServers), new QuorumWithout(server))
                 : List.of(new Running(otherServers));
     }
 
     private List<Condition> conditionsAfterRestart(ServerName server) {
-        return isInMetaGroup(server)
-                ? List.of(new MetaCurrent(List.of(server)), new MajorityWithout(server))
-                : List.of();
+        return isInMetaGroup(server) ? List.of(new MetaCurrent(List.of(server)), new QuorumWithout(server)) : List.of();
     }
 
     /** Replaces all tags of a server, by a reload. No replica moves because of that. */
@@ -216,14 +214,14 @@ public final class ServerSteps {
         List<String> tags = Lists.concat(context.tagsOf(server), List.of(Tag.NO_STREAMS));
         retag("close-" + server, server, tags, "on the host of " + server + ": in its configuration,")
                 .safe("take the tag away again")
-                .addWithReason("With the tag " + Messages.of(Tag.NO_STREAMS)
+                .addWithReason("With the tag " + Messages.quote(Tag.NO_STREAMS)
                         + ", a server is given no replica any more. Those that it has stay.");
     }
 
     private StepDraft retag(String stepId, ServerName server, List<String> tags, String location) {
         projected.recordServerTags(server, tags);
         return sequence.draft(stepId, new RetagServer(server, tags))
-                .requires(new MetaLed(), new Answering(List.of(server)))
+                .requires(new MetaLeaderElected(), new JetStreamEnabled(List.of(server)))
                 .ensures(new ServerTagged(server, tags))
                 .manually(location + " change the line to " + CliCommands.serverTagsLine(tags) + ", then "
                         + commands.reloadInstruction(server));

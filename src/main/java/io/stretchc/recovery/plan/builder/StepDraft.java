@@ -104,6 +104,6 @@ public final class StepDraft {
     }
 
     private static List<Condition> withoutEmpty(List<Condition> conditions) {
-        return conditions.stream().filter(condition -> !condition.empty()).toList();
+        return conditions.stream().filter(condition -> !condition.isEmpty()).toList();
     }
 }

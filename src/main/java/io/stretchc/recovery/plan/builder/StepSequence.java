@@ -30,7 +30,7 @@ final class StepSequence {
 
     void add(Step step) {
         steps.add(step);
-        ServerName restarted = step.action().restarts();
+        ServerName restarted = step.action().restartedServer();
         if (restarted != null) {
             projected.recordRestart(restarted);
         }

@@ -1,13 +1,13 @@
 package io.stretchc.recovery.plan.builder;
 
+import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
-import static io.stretchc.recovery.steps.Trait.COUNTS_SERVERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.Action.Evidence;
+import io.stretchc.recovery.steps.Action.CompletionEvidence;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class StepTimeouts {
         if (needsHostOrOperator(action)) {
             return MANUAL_STEP_TIMEOUT;
         }
-        if (action.is(COUNTS_SERVERS) || action.leavesMetaGroup() != null) {
+        if (action.is(CHECKS_REACHABILITY) || action.removedMetaPeer() != null) {
             return MEMBERSHIP_TIMEOUT;
         }
         if (action.is(MOVES_LEADER)) {
@@ -63,7 +63,9 @@ final class StepTimeouts {
     }
 
     private static boolean needsHostOrOperator(Action action) {
-        return action.is(NEEDS_DRIVER) || action.evidence() == Evidence.WORD || action.evidence() == Evidence.COPIES;
+        return action.is(NEEDS_DRIVER)
+                || action.completionEvidence() == CompletionEvidence.OPERATOR_CONFIRMATION
+                || action.completionEvidence() == CompletionEvidence.STORE_COPIES;
     }
 
     private static boolean awaitsMetaElection(Action action) {

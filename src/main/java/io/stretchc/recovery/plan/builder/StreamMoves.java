@@ -2,14 +2,14 @@ package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class StreamMoves {
      */
     public void moveToGoal(StreamAssessment stream, Goal goal) {
         List<ServerName> stayingHolders = Lists.without(placements.filterHosts(stream.holders()), goal.peersToLeave());
-        if (!Tag.same(stream.tags(), goal.tags())) {
+        if (!Tag.areEquivalent(stream.tags(), goal.tags())) {
             scaleDownIfNeeded(stream, goal.replicas(), stayingHolders);
             moveHome(stream, goal.tags(), goal.reason());
             scaleUpIfNeeded(stream, goal.replicas());
@@ -198,10 +198,10 @@ public final class StreamMoves {
             ServerName name = peer.name();
             var preconditions = new ArrayList<Condition>();
             if (name != null && !context.isRunning(name)) {
-                preconditions.add(new Silent(List.of(name)));
+                preconditions.add(new Unreachable(List.of(name)));
             }
             if (!successors.isEmpty()) {
-                preconditions.add(new Answering(successors));
+                preconditions.add(new JetStreamEnabled(successors));
             }
             if (i > 0 && deadPeersLeft > 0) {
                 preconditions.add(StreamSteps.currentExcept(stream, deadPeersLeft));

@@ -1,24 +1,24 @@
 package io.stretchc.recovery.plan.builder;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamEditOptions;
-import io.stretchc.compiler.compile.StreamHome;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.Listing;
-import io.stretchc.recovery.steps.MetaCondition.KnownDead;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
+import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.StreamAction;
@@ -30,17 +30,17 @@ import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.RecreateStream;
 import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
-import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
-import io.stretchc.recovery.steps.StreamCondition.CopyHeld;
-import io.stretchc.recovery.steps.StreamCondition.NothingHeld;
+import io.stretchc.recovery.steps.StreamCondition.ReplicaHasSequence;
 import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
-import io.stretchc.recovery.steps.StreamCondition.StreamLed;
-import io.stretchc.recovery.steps.StreamCondition.StreamOff;
-import io.stretchc.recovery.steps.StreamCondition.StreamOffPeer;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
+import io.stretchc.recovery.steps.StreamCondition.StreamLeaderAmong;
+import io.stretchc.recovery.steps.StreamCondition.StreamNeverWritten;
+import io.stretchc.recovery.steps.StreamCondition.StreamNotOnServers;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamCondition.StreamWithoutPeer;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.HashMap;
@@ -83,7 +83,7 @@ public final class StreamSteps {
     /** Returns a sentence with the old and the new value for a step's reason, if old values are required. */
     String describeChange(String setting, String oldValue, String newValue) {
         return requiresOldValues
-                ? " " + SettingChange.changed(setting, oldValue, newValue).told() + "."
+                ? " " + SettingChange.changed(setting, oldValue, newValue).describe() + "."
                 : "";
     }
 
@@ -92,7 +92,7 @@ public final class StreamSteps {
     /** Changes the placement tags, after which the meta leader moves the stream. The step does not wait for that. */
     public StepDraft move(StreamAssessment stream, List<String> tags) {
         StepDraft step = draft("move", new MoveStream(stream.id(), tags))
-                .requires(new MetaLed())
+                .requires(new MetaLeaderElected())
                 .requires(dataIsHeld(stream, null))
                 .requires(oldValueIfRequired(new StreamTagged(stream.id(), projected.configuredTags(stream))))
                 .ensures(new StreamTagged(stream.id(), tags))
@@ -121,7 +121,7 @@ public final class StreamSteps {
     StepDraft scale(StreamAssessment stream, int replicas, List<ServerName> deadPeers) {
         int oldReplicas = projected.replicas(stream);
         StepDraft step = draft("scale", new ScaleStream(stream.id(), replicas))
-                .requires(new MetaLed(), new KnownDead(deadPeers))
+                .requires(new MetaLeaderElected(), new ReportedOffline(deadPeers))
                 .requires(dataIsHeld(stream, null))
                 .requires(oldValueIfRequired(new StreamScaled(stream.id(), oldReplicas)))
                 .ensures(new StreamScaled(stream.id(), replicas))
@@ -129,8 +129,8 @@ public final class StreamSteps {
         projected.recordScaling(stream, replicas);
         String waitAdvice = "";
         if (!deadPeers.isEmpty()) {
-            waitAdvice = "before the command, wait until `nats server report jetstream` shows " + Listing.all(deadPeers)
-                    + " as offline; ";
+            waitAdvice = "before the command, wait until `nats server report jetstream` shows "
+                    + NameLists.joinAll(deadPeers) + " as offline; ";
             step = step.timeout(StepTimeouts.OFFLINE_DETECTION_TIMEOUT);
             if (stream.hasLostQuorum()) {
                 step = step.irreversible(); // It discards what only the dead majority had.
@@ -152,8 +152,8 @@ public final class StreamSteps {
             projected.recordPeerRemoval(stream, name);
         }
         Condition peerIsGone = name != null && stream.peers().contains(name)
-                ? new StreamOff(stream.id(), List.of(name))
-                : new StreamOffPeer(stream.id(), peer.id());
+                ? new StreamNotOnServers(stream.id(), List.of(name))
+                : new StreamWithoutPeer(stream.id(), peer.id());
         String nameOrId = name == null ? peer.id() : name.text();
         String stepDownAdvice = reachable
                 ? "if " + nameOrId + " leads the stream, first use `"
@@ -163,11 +163,11 @@ public final class StreamSteps {
                 ? "is known yet: repeat the command"
                 : "was known, but this release removes the replica all the same: before the command, wait until all servers"
                         + " know the tags";
-        String instruction = Messages.text("""
+        String instruction = Messages.format("""
                     %sthe stream and its consumers have no replica on %s any more; peer remap failed (10075) means that no server
                     with its tags %s""", stepDownAdvice, nameOrId, failureAdvice);
         return draft("remap", new RemoveStreamPeer(stream.id(), peer.id(), name))
-                .requires(new MetaLed())
+                .requires(new MetaLeaderElected())
                 .requires(preconditions)
                 .requires(dataIsSafe)
                 .ensures(peerIsGone)
@@ -184,10 +184,10 @@ public final class StreamSteps {
         String repeatAdvice = namesSuccessor ? "" : "repeat it until ";
         List<String> options = namesSuccessor ? List.of("--preferred=" + candidates.get(0)) : List.of();
         return draft("lead", new MoveStreamLeader(stream, candidates))
-                .ensures(new StreamLed(stream, candidates))
+                .ensures(new StreamLeaderAmong(stream, candidates))
                 .disruptive("step down again")
                 .manually(
-                        repeatAdvice + "the leader is " + Listing.any(candidates),
+                        repeatAdvice + "the leader is " + NameLists.joinAlternatives(candidates),
                         commands.forStream(stream, STEP_DOWN_COMMAND, options));
     }
 
@@ -210,13 +210,13 @@ public final class StreamSteps {
      */
     StepDraft awaitReplication(StreamAssessment stream, List<ServerName> formerPeers, int deadPeersLeft) {
         return await(stream, deadPeersLeft)
-                .ensures(replicatedExcept(stream, deadPeersLeft), new StreamOff(stream.id(), formerPeers));
+                .ensures(replicatedExcept(stream, deadPeersLeft), new StreamNotOnServers(stream.id(), formerPeers));
     }
 
     /** Waits until a peer, identified by its id, has left the stream and its consumers, and has been replaced. */
     public StepDraft awaitPeerReplaced(StreamAssessment stream, Peer formerPeer, int deadPeersLeft) {
         return await(stream, deadPeersLeft)
-                .ensures(replicatedExcept(stream, deadPeersLeft), new StreamOffPeer(stream.id(), formerPeer.id()));
+                .ensures(replicatedExcept(stream, deadPeersLeft), new StreamWithoutPeer(stream.id(), formerPeer.id()));
     }
 
     /**
@@ -251,8 +251,8 @@ public final class StreamSteps {
     public StepDraft create(StreamSpec spec, List<String> tags) {
         var stream = StreamId.of(spec);
         return draft("create", new CreateStream(stream, spec.replicas(), tags))
-                .requires(new MetaLed())
-                .ensures(new StreamWhole(stream, spec.replicas(), 0))
+                .requires(new MetaLeaderElected())
+                .ensures(new StreamFullyReplicated(stream, spec.replicas(), 0))
                 .safe("delete it, if nothing was written to it yet")
                 .manually("an answer without \"error\"", commands.createStream(stream, StreamRequest.of(spec, tags)));
     }
@@ -260,8 +260,8 @@ public final class StreamSteps {
     /** Deletes a stream that has no messages on any reachable server, and creates it empty. */
     public StepDraft recreate(StreamId stream, int replicas, List<String> tags) {
         return draft("recreate", new RecreateStream(stream, tags))
-                .requires(new MetaLed(), new NothingHeld(stream))
-                .ensures(new StreamTagged(stream, tags), new StreamWhole(stream, replicas, 0))
+                .requires(new MetaLeaderElected(), new StreamNeverWritten(stream))
+                .ensures(new StreamTagged(stream, tags), new StreamFullyReplicated(stream, replicas, 0))
                 .irreversible()
                 .manually(
                         "if the stream has no message, create it with its configuration in the topology, and these tags",
@@ -272,13 +272,15 @@ public final class StreamSteps {
     /** Restores a stream from a backup, provided that it has no messages on any reachable server. */
     public StepDraft restore(StreamId stream, int replicas, List<String> tags, Backup backup) {
         String expectation = "only if the stream has no message before; afterwards it has "
-                + Messages.count(backup.messages(), "message") + ", last sequence " + backup.lastSequence()
+                + Messages.formatCount(backup.messages(), "message") + ", last sequence " + backup.lastSequence()
                 + "; the path is relative to the directory of the backups";
         String restoreCommand = commands.inAccount(
                 stream.account(), "restore --replicas=" + replicas, CliCommands.tagOptions(tags), backup.path());
         return draft("restore", new RestoreStream(stream, replicas, tags, backup))
-                .requires(new MetaLed(), new NothingHeld(stream))
-                .ensures(new StreamTagged(stream, tags), new StreamWhole(stream, replicas, backup.lastSequence()))
+                .requires(new MetaLeaderElected(), new StreamNeverWritten(stream))
+                .ensures(
+                        new StreamTagged(stream, tags),
+                        new StreamFullyReplicated(stream, replicas, backup.lastSequence()))
                 .timeout(StepTimeouts.forRestore(backup))
                 .irreversible()
                 .manually(
@@ -299,7 +301,7 @@ public final class StreamSteps {
                 ? fullyReplicated(stream)
                 : new StreamCurrent(stream.id(), Math.min(finalReplicas, stream.replicas()), stream.lastSequence());
         StepDraft step = draft("edit", EditStream.of(stream.id(), changes))
-                .requires(new MetaLed())
+                .requires(new MetaLeaderElected())
                 .ensures(healthy);
         Optional<List<String>> editOptions = StreamEditOptions.of(changes);
         if (editOptions.isEmpty()) {
@@ -339,8 +341,8 @@ public final class StreamSteps {
         String[] stepDowns = copyingStreams.stream()
                 .map(name -> commands.forStream(new StreamId(origin.account(), name), STEP_DOWN_COMMAND))
                 .toArray(String[]::new);
-        return draft("resume", new ResumeCopying(origin, copyingStreams))
-                .requires(new MetaLed())
+        return draft("resume", new ResumeSourcing(origin, copyingStreams))
+                .requires(new MetaLeaderElected())
                 .disruptive("nothing to undo")
                 .manually("each of these streams has a leader again", stepDowns);
     }
@@ -363,7 +365,7 @@ public final class StreamSteps {
         }
         for (ServerName holder : stream.holders()) {
             if (!holder.equals(leavingPeer) && !projected.hasLeft(holder, stream)) {
-                return List.of(new CopyHeld(stream.id(), holder, stream.lastSequence()));
+                return List.of(new ReplicaHasSequence(stream.id(), holder, stream.lastSequence()));
             }
         }
         return List.of();
@@ -374,8 +376,8 @@ public final class StreamSteps {
     }
 
     private Condition fullyReplicated(StreamAssessment stream) {
-        long lastSequence = stream.orphanedReplica().map(Copy::lastSequence).orElse(stream.lastSequence());
-        return new StreamWhole(stream.id(), projected.replicas(stream), lastSequence);
+        long lastSequence = stream.orphanedReplica().map(Replica::lastSequence).orElse(stream.lastSequence());
+        return new StreamFullyReplicated(stream.id(), projected.replicas(stream), lastSequence);
     }
 
     /** Returns the condition that all replicas are current, except for this many on unreachable peers. */
@@ -391,7 +393,7 @@ public final class StreamSteps {
     private ManualUpdate manualUpdate(StreamAssessment stream) {
         String config =
                 editedConfigs.getOrDefault(stream.id(), stream.state().config().json());
-        boolean recordsHome = StreamHome.noted(context.hasDeclaredPlacement(stream), context.version());
+        boolean recordsHome = OriginalPlacement.isRecorded(context.hasDeclaredPlacement(stream), context.version());
         if (config.isEmpty() || !recordsHome) {
             return ManualUpdate.preserving(config);
         }

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,14 +19,14 @@ final class UnknownVersions {
         var warnings = new ArrayList<String>();
         for (ServerVersion running :
                 filterUnknown(context.snapshot().members().stream().map(ServerState::version))) {
-            warnings.add(Messages.text("""
+            warnings.add(Messages.format("""
                     Servers run nats-server %s, which is unknown to this version of stretchc.%s Its elections, reloads
                     and stream moves may differ. Update stretchc, or rehearse this plan in a lab
                     first.""", running, describeAssumption(running)));
         }
         for (ServerVersion installed : filterUnknown(
                 steps.stream().flatMap(step -> Stream.ofNullable(step.action().installs())))) {
-            warnings.add(Messages.text("""
+            warnings.add(Messages.format("""
                     This plan installs nats-server %s, which is unknown to this version of stretchc.%s It was not
                     checked that it exists, accepts the configurations, reads the stores, or can run beside %s. Update
                     stretchc, or read its release notes and rehearse the upgrade in a lab
@@ -36,14 +36,14 @@ final class UnknownVersions {
     }
 
     private static List<ServerVersion> filterUnknown(Stream<ServerVersion> versions) {
-        return versions.filter(version -> !KnownReleases.knows(version))
+        return versions.filter(version -> !KnownVersions.isKnown(version))
                 .distinct()
                 .sorted()
                 .toList();
     }
 
     private static String describeAssumption(ServerVersion version) {
-        return KnownReleases.standsFor(version)
+        return KnownVersions.findAssumedEquivalent(version)
                 .map(known -> " The plan assumes that it behaves like " + known + ".")
                 .orElse("");
     }

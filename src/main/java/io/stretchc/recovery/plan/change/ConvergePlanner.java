@@ -2,26 +2,26 @@ package io.stretchc.recovery.plan.change;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.compiler.resolve.RouteLogin;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.builder.StreamMoves;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.TagLists;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -155,7 +155,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void checkReloadCanBeVerified(ServerName server) {
         if (context.snapshot()
                 .server(server)
-                .filter(state -> state.now().configured() == null)
+                .filter(state -> state.now().configLoadTime() == null)
                 .isPresent()) {
             findings.refuse(Reason.MEMBERS_UNCLEAR, """
                     `%s` did not report when it last loaded its configuration. Without that time, `apply` cannot check
@@ -264,7 +264,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         if (!retained.isEmpty()) {
             retainedTags.put(server, retained);
             reason += " It keeps "
-                    + Messages.all(retained, " until no stream needs it there.", " until no stream needs them there.");
+                    + Messages.quoteAllWithSuffix(
+                            retained, " until no stream needs it there.", " until no stream needs them there.");
         }
         var action = new ConfigureServer(
                 server, Lists.concat(model.tags(), retained), change.restart().contains(server));
@@ -287,14 +288,14 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void removeRetainedTags(ServerName server, List<String> tags) {
         ServerModel model = context.model(server).orElseThrow();
         steps.servers()
-                .retag(model, model.tags(), "give it " + Messages.all(tags) + " again")
-                .addWithReason("No stream needs " + Messages.all(tags) + " there any more.");
+                .retag(model, model.tags(), "give it " + Messages.quoteAll(tags) + " again")
+                .addWithReason("No stream needs " + Messages.quoteAll(tags) + " there any more.");
     }
 
     /** Creates a declared stream, from its backup if the plan was given one. */
     private void createStream(StreamSpec spec) {
         StreamId id = StreamId.of(spec);
-        List<String> tags = context.topology().tags(spec);
+        List<String> tags = context.topology().placementTags(spec);
         Backup backup = context.input().backups().get(id);
         String reason = "The topology declares it, and the cluster does not have it.";
         if (backup == null) {
@@ -353,7 +354,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private boolean keepsPlacement(StreamAssessment stream) {
-        return Tag.same(stream.tags(), placements.homeTags(stream));
+        return Tag.areEquivalent(stream.tags(), placements.homeTags(stream));
     }
 
     private int finalReplicas(StreamAssessment stream) {
@@ -381,8 +382,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     /** Returns whether a stream's placement has a tag now, but not after the change. */
     private boolean dropsTag(StreamAssessment stream, String tag) {
-        return Tag.folded(stream.tags()).contains(tag)
-                && !Tag.folded(placements.homeTags(stream)).contains(tag);
+        return Tag.normalizeAll(stream.tags()).contains(tag)
+                && !Tag.normalizeAll(placements.homeTags(stream)).contains(tag);
     }
 
     // Texts for the operator
@@ -394,7 +395,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .toList();
         if (!evacuated.isEmpty()) {
             List<ServerName> arbiters = arbitersToRemove();
-            String arbiterRemark = arbiters.isEmpty() ? "" : Messages.text(", and %s [leaves|leave]", arbiters);
+            String arbiterRemark = arbiters.isEmpty() ? "" : Messages.format(", and %s [leaves|leave]", arbiters);
             findings.warn("""
                     This plan ends the evacuation of %s: streams and leaders come back%s. Do not apply it before the maintenance
                     is over.""", evacuated, arbiterRemark);
@@ -412,7 +413,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                     outdated.""", leavingMembers);
         }
         if (change.settings().contains("cluster.routes")) {
-            RouteLogin.changed(context.cluster()).ifPresent(findings::addWarning);
+            RouteAuthorization.describeRouteChange(context.cluster()).ifPresent(findings::addWarning);
         }
     }
 
@@ -423,7 +424,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         if (change.settings().isEmpty()) {
             return approach;
         }
-        return approach + " Settings of servers that change: " + Messages.all(change.settings()) + "."
+        return approach + " Settings of servers that change: " + Messages.quoteAll(change.settings()) + "."
                 + ObservedConfiguration.describe(change.observed());
     }
 }

@@ -6,20 +6,20 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,7 @@ final class StreamEditPlanner {
     }
 
     private Refusal refuseUnsupported(SettingChange change) {
-        boolean newerVersionAccepts = StreamUpdateRules.accepts(change, KnownReleases.newest());
+        boolean newerVersionAccepts = StreamUpdateRules.accepts(change, KnownVersions.newest());
         String version = newerVersionAccepts ? context.version() + " " : "";
         String upgradeAdvice = newerVersionAccepts
                 ? ", or upgrade first: `stretchc explain --versions` lists the versions that make it"
@@ -85,14 +85,14 @@ final class StreamEditPlanner {
                     stream.
 
                     Declare the value that the stream has%s. Or create a stream with another name, copy the messages into it
-                    (`sources`), and then delete this one.""", stream.id().path(), change.told(), version, upgradeAdvice);
+                    (`sources`), and then delete this one.""", stream.id().path(), change.describe(), version, upgradeAdvice);
     }
 
     private Refusal refuseIncompatible(String conflict) {
         return Refusal.of(Reason.CHANGE, """
                     The stream `%s` cannot be changed as declared: %s.
 
-                    Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), conflict, ShellWord.of(stream.name()));
+                    Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), conflict, ShellWord.quote(stream.name()));
     }
 
     /**
@@ -110,7 +110,7 @@ final class StreamEditPlanner {
                 .in(context.snapshot())
                 .filter(origin ->
                         origin.config().parsed().allowsDirect() != spec.config().mirrorDirect())
-                .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.of(origin.name())
+                .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.quote(origin.name())
                         + ", which has to be changed first, with `--target`");
     }
 
@@ -119,11 +119,12 @@ final class StreamEditPlanner {
         if (changes.isEmpty()) {
             return;
         }
-        long messages = stream.state().most(StreamState.Copy::messages);
+        long messages = stream.state().maxOverReplicas(StreamState.Replica::messages);
         long bytes = stream.bytes();
         var reason = new StringJoiner(" ");
-        reason.add(
-                details.stream().map(SettingChange::told).collect(Collectors.joining(", ", "By the topology, ", ".")));
+        reason.add(details.stream()
+                .map(SettingChange::describe)
+                .collect(Collectors.joining(", ", "By the topology, ", ".")));
 
         List<SettingChange> deleting = details.stream()
                 .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))
@@ -131,7 +132,7 @@ final class StreamEditPlanner {
         if (!deleting.isEmpty()) {
             LossEntry loss = LossReport.forDeletion(stream, deleting, messages, bytes);
             findings.addLoss(loss);
-            reason.add(loss.why());
+            reason.add(loss.reason());
             findings.warn("Messages of the %s that its new settings do not keep are deleted at once.", stream.label());
         }
         List<SettingChange> permanent =
@@ -154,7 +155,7 @@ final class StreamEditPlanner {
 
     private String explainPermanentChange(SettingChange change) {
         if (!StreamUpdateRules.promotesMirror(change)) {
-            return "nats-server never switches " + Messages.of(change.name()) + " off again.";
+            return "nats-server never switches " + Messages.quote(change.name()) + " off again.";
         }
         String promotion =
                 "The mirror becomes an ordinary stream, which takes no more messages from its origin. It cannot"
@@ -165,7 +166,7 @@ final class StreamEditPlanner {
         if (lag == 0) {
             return promotion;
         }
-        return promotion + " It lacks " + Messages.count(lag, "message")
+        return promotion + " It lacks " + Messages.formatCount(lag, "message")
                 + " of its origin now: while the origin is alive, let it copy them first.";
     }
 
@@ -174,7 +175,7 @@ final class StreamEditPlanner {
         var warnings = new ArrayList<String>();
         List<String> uncovered = findUncoveredSubjects();
         if (!uncovered.isEmpty()) {
-            warnings.add(Messages.text("""
+            warnings.add(Messages.format("""
                     The %s no longer takes all messages of %s: those that no other stream takes are not stored, and their
                     publishers get an error.""", stream.label(), uncovered));
         }
@@ -185,7 +186,7 @@ final class StreamEditPlanner {
                 .map(StreamSettingChange::setting)
                 .toList();
         if (!changedSources.isEmpty()) {
-            warnings.add(Messages.text("""
+            warnings.add(Messages.format("""
                     The %s may store messages a second time: after the change of %s, nats-server can copy from the start
                     of the origin again.""", stream.label(), changedSources));
         }

@@ -1,13 +1,11 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.compiler.resolve.StoreRoom;
-import io.stretchc.compiler.resolve.StoreRoom.Shortage;
+import io.stretchc.compiler.resolve.StoreCapacity;
+import io.stretchc.compiler.resolve.StoreCapacity.Shortage;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.StreamAssessment;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,26 +16,26 @@ import java.util.Optional;
  */
 public final class MoveCapacity {
     private final PlacementSearch placements;
-    private final StoreRoom storage;
+    private final StoreCapacity storage;
 
     public MoveCapacity(PlanningContext context, PlacementSearch placements) {
         this.placements = placements;
-        storage = new StoreRoom(context.cluster().all().toList());
+        storage = new StoreCapacity(context.cluster().all().toList());
         for (ServerState server : context.reachableServers().values()) {
             long limit = server.now().usage().storageLimit();
             if (limit > 0) {
-                storage.limit(server.name(), limit);
+                storage.setLimit(server.name(), limit);
             }
         }
         for (StreamAssessment stream : context.streams()) {
-            stream.holders().forEach(holder -> storage.hold(holder, stream.requiredBytes()));
+            stream.holders().forEach(holder -> storage.reserve(holder, stream.requiredBytes()));
         }
     }
 
     /** Reserves storage for a stream on the servers with these tags, and returns a refusal if they have too little. */
     public Optional<Refusal> reserve(StreamAssessment stream, List<String> tags) {
-        List<Shortage> shortages =
-                storage.take(placements.candidates(tags), stream.replicas(), stream.requiredBytes(), stream.holders());
+        List<Shortage> shortages = storage.reserveReplicas(
+                placements.candidates(tags), stream.replicas(), stream.requiredBytes(), stream.holders());
         if (shortages.isEmpty()) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.StreamHome;
+import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Placement;
@@ -10,8 +10,6 @@ import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.StreamAssessment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -86,7 +84,7 @@ public final class PlacementSearch {
 
     /** Returns the hosts that can join the staying peers: they match the tags and have unique tags of their own. */
     public List<ServerName> candidates(List<String> tags, Collection<ServerName> stayingPeers) {
-        return Tag.candidates(
+        return Tag.findCandidates(
                 hostTags.keySet(),
                 stayingPeers,
                 tags,
@@ -134,8 +132,8 @@ public final class PlacementSearch {
      */
     public Optional<List<String>> findHomeTags(StreamAssessment stream) {
         return context.declarationOf(stream)
-                .map(context.topology()::tags)
-                .or(() -> StreamHome.of(stream.state().config().json()));
+                .map(context.topology()::placementTags)
+                .or(() -> OriginalPlacement.originalTags(stream.state().config().json()));
     }
 
     /** Returns the tags of a stream's home, or its current tags if the home is unknown. */
@@ -155,7 +153,7 @@ public final class PlacementSearch {
     }
 
     private Optional<Integer> findRecordedReplicas(StreamAssessment stream) {
-        return StreamHome.replicas(stream.state().config().json())
+        return OriginalPlacement.originalReplicas(stream.state().config().json())
                 .filter(recorded -> recorded > stream.replicas() && canHold(homeTags(stream), recorded));
     }
 
@@ -163,14 +161,14 @@ public final class PlacementSearch {
      * Returns the declared placement of a stream, or for an undeclared stream a placement with the tags of its home.
      */
     public Optional<Placement> findPlacement(StreamState stream) {
-        Optional<StreamSpec> spec = context.declaredStreams().of(stream);
+        Optional<StreamSpec> spec = context.declaredStreams().find(stream);
         if (spec.isPresent()) {
             return findPlacement(spec.get());
         }
-        List<String> homeTags =
-                StreamHome.of(stream.config().json()).orElse(stream.config().placementTags());
+        List<String> homeTags = OriginalPlacement.originalTags(stream.config().json())
+                .orElse(stream.config().placementTags());
         return declaredPlacements.stream()
-                .filter(placement -> Tag.same(placement.tags(), homeTags))
+                .filter(placement -> Tag.areEquivalent(placement.tags(), homeTags))
                 .findFirst();
     }
 
@@ -237,12 +235,12 @@ public final class PlacementSearch {
     public Optional<List<String>> findDetourTags(List<String> currentTags, int replicas) {
         var options = new ArrayList<List<String>>();
         if (currentTags.isEmpty()) {
-            context.declaredStreams().spreading(replicas).ifPresent(options::add);
+            context.declaredStreams().findSpreadingTags(replicas).ifPresent(options::add);
         }
         declaredPlacements.forEach(placement -> options.add(placement.tags()));
         context.topology().sites().stream().flatMap(PlacementSearch::siteTags).forEach(options::add);
         return options.stream()
-                .filter(tags -> !tags.isEmpty() && !Tag.same(tags, currentTags) && canHold(tags, replicas))
+                .filter(tags -> !tags.isEmpty() && !Tag.areEquivalent(tags, currentTags) && canHold(tags, replicas))
                 .findFirst();
     }
 
@@ -252,8 +250,8 @@ public final class PlacementSearch {
      */
     public Optional<List<String>> findSpreadingTags(StreamAssessment stream) {
         return context.declaredStreams()
-                .spreading(stream.replicas())
-                .filter(tags -> canHold(tags, stream.replicas()) && !Tag.same(tags, stream.tags()));
+                .findSpreadingTags(stream.replicas())
+                .filter(tags -> canHold(tags, stream.replicas()) && !Tag.areEquivalent(tags, stream.tags()));
     }
 
     /** Returns whether these are the tags of a surviving site or of a fallback, which a failover may have assigned. */
@@ -262,7 +260,7 @@ public final class PlacementSearch {
                 .flatMap(placement -> fallbacksOf(placement).stream())
                 .map(Placement::tags);
         return Stream.concat(survivingSites().flatMap(PlacementSearch::siteTags), fallbackTags)
-                .anyMatch(target -> Tag.same(target, tags));
+                .anyMatch(target -> Tag.areEquivalent(target, tags));
     }
 
     private Stream<Site> survivingSites() {

@@ -2,11 +2,10 @@ package io.stretchc.recovery.plan.context;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Strategy;
@@ -45,11 +44,11 @@ public record QuorumChoice(
             return chosen(
                     null,
                     List.of(),
-                    Messages.text(
+                    Messages.format(
                             "The meta group has a leader, `%s`: no quorum needs to be forced.", context.metaLeader()));
         }
         if (context.hasQuorum()) {
-            return chosen(null, List.of(), Messages.text("""
+            return chosen(null, List.of(), Messages.format("""
                     %s of %s members answer, which is a majority: they elect a leader by themselves.""", reachableVotes, groupSize));
         }
         List<ServerName> unreachable = context.unreachableMembersOutsideSite();
@@ -114,7 +113,7 @@ public record QuorumChoice(
         /** Both techniques start empty servers with new names. They differ in how many are needed. */
         private QuorumChoice tryArbiters(Technique technique) {
             int needed = technique.serversNeeded(version, groupSize, reachableVotes);
-            List<ServerModel> arbiters = context.cluster().reserves(Role.ARBITER).stream()
+            List<ServerModel> arbiters = context.cluster().standbys(Role.ARBITER).stream()
                     .filter(arbiter -> !context.isSite(arbiter.site()))
                     .filter(arbiter -> !context.reachableMembers().contains(arbiter.name()))
                     .sorted(Comparator.comparing(arbiter -> !hasSurvivorIn(arbiter.site())))
@@ -142,11 +141,11 @@ public record QuorumChoice(
             List<ServerName> names = ServerModel.names(arbiters);
             if (technique == Technique.ARBITER) {
                 return chosen(
-                        technique, arbiters, Messages.text("""
+                        technique, arbiters, Messages.format("""
                     Up to nats-server 2.11 the vote of an empty server with a new name counts like any other: with %s, %s of
                     %s members vote.""", names, reachableVotes + needed, groupSize + needed));
             }
-            return chosen(technique, arbiters, Messages.text("""
+            return chosen(technique, arbiters, Messages.format("""
                     From nats-server 2.12.0 on, votes of empty servers count only if as many servers vote as the group has
                     members: %s survivors and %s make up for all %s members. All of them must run at the same
                     time.""", reachableVotes, names, groupSize));
@@ -181,13 +180,13 @@ public record QuorumChoice(
             String newNamesRemark =
                     ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(version) ? ", and ignores servers with new names" : "";
             return chosen(
-                    Technique.STAND_INS, standIns, Messages.text("""
+                    Technique.STAND_INS, standIns, Messages.format("""
                     nats-server %s counts the vote of an empty server only if every member votes%s, so each of the %s lost members
                     needs a stand-in.""", version, newNamesRemark, lostMembers.size()));
         }
 
         private Optional<ServerModel> findStandIn(ServerName lostMember) {
-            return context.cluster().reserves(Role.STAND_IN).stream()
+            return context.cluster().standbys(Role.STAND_IN).stream()
                     .filter(standIn -> standIn.name().equals(lostMember) && !context.isSite(standIn.site()))
                     .findFirst();
         }
@@ -195,7 +194,7 @@ public record QuorumChoice(
         private Refusal refuseForMissingStandIns(List<ServerName> lostMembers, List<ServerName> uncovered) {
             boolean needsOlderTopology = uncovered.stream()
                     .flatMap(server -> context.model(server).stream())
-                    .anyMatch(model -> !model.declared());
+                    .anyMatch(model -> !model.isDeclared());
             String remedy = needsOlderTopology
                     ? "Plan with the topology from before, which has these servers and their stand-ins."
                     : "If the lost servers can start, start them: then there is a quorum again. Otherwise, declare the"
@@ -219,7 +218,7 @@ public record QuorumChoice(
 
                     Start another surviving member first."""));
             }
-            return chosen(Technique.RESCUE, List.of(), Messages.text("""
+            return chosen(Technique.RESCUE, List.of(), Messages.format("""
                     nats-server 2.15 and later can lower the quorum for five minutes, here to %s of %s members. No further server is
                     needed.""", votes, groupSize));
         }
@@ -229,7 +228,7 @@ public record QuorumChoice(
             return context.survivors().stream()
                     .flatMap(server -> context.model(server).stream())
                     .findFirst()
-                    .map(model -> ShellWord.of(String.valueOf(model.site())))
+                    .map(model -> ShellWord.quote(String.valueOf(model.site())))
                     .orElse("SITE");
         }
     }

@@ -4,9 +4,8 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.steps.MetaCondition.MajorityWithout;
+import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Collections;
@@ -156,8 +155,8 @@ public final class Readmission {
 
     /** Returns the streams with one or two peers that are unavailable while a server restarts. */
     public List<String> streamsInterruptedBy(ServerName server) {
-        return context.streamNames(
-                stream -> stream.state().on(server) && stream.state().members().size() <= 2);
+        return context.streamNames(stream ->
+                stream.state().hasMember(server) && stream.state().members().size() <= 2);
     }
 
     /** Chooses the follower whose restart loses the fewest messages, then interrupts the fewest streams. */
@@ -170,8 +169,9 @@ public final class Readmission {
         }
         Comparator<ServerName> leastDisruptiveFirst = Comparator.comparing(this::countMessagesOnlyInMemory)
                 .thenComparing(server -> streamsInterruptedBy(server).size())
-                .thenComparing(server ->
-                        context.streams(stream -> stream.state().on(server)).count())
+                .thenComparing(
+                        server -> context.streams(stream -> stream.state().hasMember(server))
+                                .count())
                 .thenComparing(Comparator.naturalOrder());
         return context.reachableMembers().stream()
                 .filter(server -> !server.equals(context.metaLeader()) && !removedServers.contains(server))
@@ -182,16 +182,16 @@ public final class Readmission {
 
     private long countMessagesOnlyInMemory(ServerName server) {
         return context.snapshot().streams().stream()
-                .flatMap(stream -> stream.onlyInMemory().stream())
+                .flatMap(stream -> stream.findSoleMemoryReplica().stream())
                 .filter(replica -> replica.server().equals(server))
-                .mapToLong(StreamState.Copy::messages)
+                .mapToLong(StreamState.Replica::messages)
                 .sum();
     }
 
     /** Returns whether every stream that has a leader and a replica on the server keeps its majority without it. */
     private boolean canRestartSafely(ServerName server) {
         return context.snapshot().streams().stream()
-                .filter(stream -> stream.on(server) && stream.now().leader() != null)
-                .allMatch(stream -> new MajorityWithout(server).keeps(context.snapshot(), stream));
+                .filter(stream -> stream.hasMember(server) && stream.now().leader() != null)
+                .allMatch(stream -> new QuorumWithout(server).hasEnoughCurrentReplicas(context.snapshot(), stream));
     }
 }

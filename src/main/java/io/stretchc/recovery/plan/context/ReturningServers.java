@@ -4,7 +4,6 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.recovery.plan.PlanningContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -51,9 +50,9 @@ public record ReturningServers(
             }
             replacements.add(replacement.get());
             for (int generation = 0;
-                    !spec.nameIn(generation).equals(replacement.get().name());
+                    !spec.nameForGeneration(generation).equals(replacement.get().name());
                     generation++) {
-                formerNames.add(spec.nameIn(generation));
+                formerNames.add(spec.nameForGeneration(generation));
             }
         }
         return new ReturningServers(

@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.context;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.PlanningContext;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;

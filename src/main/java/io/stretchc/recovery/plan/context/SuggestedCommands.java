@@ -1,8 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
 import java.util.Collection;
 import java.util.List;
@@ -14,8 +13,9 @@ public final class SuggestedCommands {
 
     /** Formats {@code stretchc plan} with its arguments and the names of servers or sites, in backticks. */
     public static String plan(String arguments, Collection<?> names) {
-        String quotedNames =
-                names.stream().map(name -> " " + ShellWord.of(name.toString())).collect(Collectors.joining());
+        String quotedNames = names.stream()
+                .map(name -> " " + ShellWord.quote(name.toString()))
+                .collect(Collectors.joining());
         return "`stretchc plan " + arguments + quotedNames + "`";
     }
 
@@ -33,6 +33,6 @@ public final class SuggestedCommands {
 
     /** Formats the topology line that declares a stand-in for a server. */
     public static String standInDeclaration(ServerName server) {
-        return "`- { for: " + Messages.plain(server.text()) + ", ports: { client: PORT, cluster: PORT } }`";
+        return "`- { for: " + Messages.sanitize(server.text()) + ", ports: { client: PORT, cluster: PORT } }`";
     }
 }

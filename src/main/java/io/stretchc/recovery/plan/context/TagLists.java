@@ -9,8 +9,10 @@ public final class TagLists {
 
     /** Returns the wanted tags that are not among the present ones. */
     public static List<String> missing(List<String> present, List<String> wanted) {
-        List<String> folded = Tag.folded(present);
-        return wanted.stream().filter(tag -> !folded.contains(Tag.fold(tag))).toList();
+        List<String> folded = Tag.normalizeAll(present);
+        return wanted.stream()
+                .filter(tag -> !folded.contains(Tag.normalize(tag)))
+                .toList();
     }
 
     /** Returns the present tags followed by the missing ones. */

@@ -5,10 +5,10 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.PlanPreconditions;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.context.PlanPreconditions;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.diagnosis.Finding.Kind;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Upgrades;
@@ -47,7 +47,7 @@ public final class ClusterDiagnosis {
 
     /** Returns the streams of which a replica has messages that the leader lacks. */
     List<StreamId> streamsWithStaleLeader() {
-        return findStreams(stream -> stream.state().ahead().isPresent());
+        return findStreams(stream -> stream.state().findReplicaAheadOfLeader().isPresent());
     }
 
     /** Returns the streams with a leader and fewer peers than replicas. nats-server never adds these (2.14.10). */
@@ -137,7 +137,7 @@ public final class ClusterDiagnosis {
                 .filter(server -> !isPeer(server))
                 .filter(server -> context.snapshot()
                         .server(server)
-                        .filter(ServerState::young)
+                        .filter(ServerState::hasJustStarted)
                         .isPresent())
                 .toList();
     }
@@ -178,7 +178,7 @@ public final class ClusterDiagnosis {
 
     /** A snapshot without a meta leader may not list the peers; every server then counts as one. */
     private boolean isPeer(ServerName server) {
-        return context.snapshot().meta().mayCount(server);
+        return context.snapshot().meta().mayHaveMember(server);
     }
 
     /** Lists everything that is not as it should be. It is empty for a healthy cluster. */
@@ -200,7 +200,7 @@ public final class ClusterDiagnosis {
         }
         addIfAny(findings, Kind.STREAMS_LACKING_PEERS, streamsLackingPeers());
         addIfAny(findings, Kind.STREAMS_WITHOUT_QUORUM, streamsWithoutQuorum());
-        addIfAny(findings, Kind.UNDECLARED_SERVERS, context.census().strangers());
+        addIfAny(findings, Kind.UNDECLARED_SERVERS, context.census().undeclared());
         findings.addAll(missingPeers.findings());
         addIfAny(findings, Kind.JUST_STARTED_SERVERS, justStartedServers());
         addIfAny(findings, Kind.RUNNING_ARBITERS, context.runningArbiters());

@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan.diagnosis;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.diagnosis.Finding.Kind;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -41,14 +41,14 @@ final class MissingPeers {
         for (ServerName server : context.declaredVoters()) {
             if (standIns.contains(server)) {
                 evidence.put(server, Kind.REMOVED_WITH_STAND_IN);
-            } else if (!context.snapshot().meta().mayCount(server)) {
+            } else if (!context.snapshot().meta().mayHaveMember(server)) {
                 evidence.put(server, classifyNonPeer(server));
             }
         }
     }
 
     private Kind classifyNonPeer(ServerName server) {
-        if (context.snapshot().streams().stream().anyMatch(stream -> stream.on(server))) {
+        if (context.snapshot().streams().stream().anyMatch(stream -> stream.hasMember(server))) {
             return Kind.REMOVED_BUT_IN_STREAMS;
         }
         if (context.isRunning(server)) {
@@ -62,7 +62,7 @@ final class MissingPeers {
 
     /** A server that is new in the topology is not yet in the routes of any running server. */
     private boolean isRouteTarget(ServerName server) {
-        Optional<String> address = context.model(server).map(model -> String.valueOf(model.route()));
+        Optional<String> address = context.model(server).map(model -> String.valueOf(model.routeAddress()));
         return address.isPresent()
                 && reportedSettings.stream()
                         .flatMap(MissingPeers::routeAddresses)
@@ -71,7 +71,7 @@ final class MissingPeers {
 
     /** Returns the host and port of each route, which servers report as URLs: {@code nats://us_1:6222}. */
     private static Stream<String> routeAddresses(String settings) {
-        return JsonText.texts(JsonText.tree(settings).path("cluster").path("routes")).stream()
+        return JsonText.texts(JsonText.parseOrMissing(settings).path("cluster").path("routes")).stream()
                 .map(url -> url.substring(url.lastIndexOf('/') + 1));
     }
 
@@ -93,7 +93,7 @@ final class MissingPeers {
      * group, and a rename does not.
      */
     Optional<Kind> findRenameEvidence() {
-        int undeclared = context.census().strangers().size();
+        int undeclared = context.census().undeclared().size();
         if (undeclared == 0 || !serversWith(PROOF_OF_REMOVAL).isEmpty()) {
             return Optional.empty();
         }

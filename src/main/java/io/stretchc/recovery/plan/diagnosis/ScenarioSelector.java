@@ -5,21 +5,21 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -260,14 +260,15 @@ public final class ScenarioSelector {
 
     private Recommendation finishReplacement() {
         ServerName server = diagnosis.replacedPeers().get(0);
-        String reason = Messages.text(
+        String reason = Messages.format(
                 "%s runs as the replacement of `%s`, which is still a member.",
                 context.reachableReplacements(server), server);
         return propose(reason, new Scenario.Replace(server, null));
     }
 
     private Optional<Recommendation> tryMovingReplicasAway() {
-        String reason = "Streams lack the replicas that " + Messages.all(diagnosis.unreachablePeers(), " has", " have")
+        String reason = "Streams lack the replicas that "
+                + Messages.quoteAllWithSuffix(diagnosis.unreachablePeers(), " has", " have")
                 + ", and get them elsewhere. For a short maintenance, just start the server again.";
         return tryPlan(reason, FALLBACK);
     }
@@ -306,7 +307,7 @@ public final class ScenarioSelector {
         List<ServerName> unreachable = context.unreachableMembersOutsideSite();
         String names = unreachable.isEmpty()
                 ? "SERVER,SERVER"
-                : ShellWord.of(FailureScope.named(unreachable).text());
+                : ShellWord.quote(FailureScope.encode(unreachable).text());
         int voters = context.snapshot().voters().size();
         int size = context.snapshot().meta().size();
         return Refusal.of(Reason.SURVIVORS_MISSING, """
@@ -341,14 +342,14 @@ public final class ScenarioSelector {
     }
 
     private Optional<Recommendation> tryFinishingRecovery(List<ServerName> removed) {
-        String reason = Messages.text("""
+        String reason = Messages.format("""
                 The recovery without %s has not come to its end: streams still lack a majority.""", removed);
         return tryPlan(reason, new Scenario.Recover(scopeOf(removed)));
     }
 
     /** Prefers to rebuild a site under new names, because a removed name is hard to readmit. */
     private Recommendation bringBack(List<ServerName> removed) {
-        String reason = Messages.text("""
+        String reason = Messages.format("""
                 %s [was|were] given up. The others go on without [it|them]. This plan is for the moment when the
                 machines are there again. Do not start their old servers before: an old disk may have the last copy of a
                 message.""", removed);
@@ -365,7 +366,7 @@ public final class ScenarioSelector {
             }
         }
         candidates.add(new Scenario.Readmit(removed, /* keepStores= */ false));
-        candidates.add(new Scenario.Restore(FailureScope.named(removed), /* sameNames= */ true));
+        candidates.add(new Scenario.Restore(FailureScope.encode(removed), /* sameNames= */ true));
         return proposeFirst(reason, candidates);
     }
 
@@ -405,7 +406,7 @@ public final class ScenarioSelector {
                 .filter(id -> !id.text().equals("census"))
                 .toList();
         String more = steps.size() > MAX_STEPS_NAMED ? " and " + (steps.size() - MAX_STEPS_NAMED) + " more" : "";
-        return Messages.all(steps.stream().limit(MAX_STEPS_NAMED).toList()) + more;
+        return Messages.quoteAll(steps.stream().limit(MAX_STEPS_NAMED).toList()) + more;
     }
 
     private Recommendation upgrade() {
@@ -479,6 +480,6 @@ public final class ScenarioSelector {
         Stream<String> others = servers.stream()
                 .filter(server -> !sites.contains(context.siteOf(server)))
                 .map(ServerName::text);
-        return FailureScope.named(Stream.concat(sites.stream(), others).toList());
+        return FailureScope.encode(Stream.concat(sites.stream(), others).toList());
     }
 }

@@ -2,21 +2,21 @@ package io.stretchc.recovery.plan.failback;
 
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.TagLists;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
     /** A tag is temporary if a server runs with it, the topology does not give it that tag, and a placement uses it. */
     private static SortedMap<ServerName, List<String>> findTemporaryTags(PlanningContext context) {
         List<String> placementTags = context.topology().placements().stream()
-                .flatMap(placement -> Tag.folded(placement.tags()).stream())
+                .flatMap(placement -> Tag.normalizeAll(placement.tags()).stream())
                 .toList();
         var temporaryTags = new TreeMap<ServerName, List<String>>();
         for (ServerName server : context.survivors()) {
@@ -141,20 +141,21 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         } else if (lacksServers) {
             addObstacle(
                     stream,
-                    Messages.text(
+                    Messages.format(
                             "its placement %s has %s servers that answer for %s replicas",
                             tags, candidates.size(), stream.replicas()));
         } else if (placements.matchesUnavailableServer(tags)) {
             addObstacle(
                     stream,
-                    Messages.text("a server of its placement %s does not answer, but could be given a replica", tags));
+                    Messages.format(
+                            "a server of its placement %s does not answer, but could be given a replica", tags));
         } else if (!changesPlacement && stream.isDegraded()) {
             addObstacle(stream, "not all of its replicas answer");
         } else {
             String cause = changesPlacement
                     ? "It goes home to its placement"
-                    : "It is on " + Messages.all(peersToLeave) + " without its tags";
-            String reason = Messages.text(
+                    : "It is on " + Messages.quoteAll(peersToLeave) + " without its tags";
+            String reason = Messages.format(
                     "%s, and has a quorum, so this is an ordinary move of %s bytes for each replica.",
                     cause, stream.bytes());
             goals.put(stream, new Goal(tags, stream.replicas(), peersToLeave, reason));
@@ -163,14 +164,14 @@ public final class HomePlanner extends AbstractScenarioPlanner {
 
     /** Undoing a fallback leaves a stream alone whose declared placement has no fallback with its current tags. */
     private boolean needsOtherPlacement(StreamAssessment stream) {
-        if (Tag.same(stream.tags(), placements.homeTags(stream))) {
+        if (Tag.areEquivalent(stream.tags(), placements.homeTags(stream))) {
             return false;
         }
         Optional<Placement> declared = context.declarationOf(stream).flatMap(placements::findPlacement);
         return scope == Scope.EVERYTHING
                 || declared.isEmpty()
                 || placements.fallbacksOf(declared.get()).stream()
-                        .anyMatch(fallback -> Tag.same(fallback.tags(), stream.tags()));
+                        .anyMatch(fallback -> Tag.areEquivalent(fallback.tags(), stream.tags()));
     }
 
     private void addObstacle(StreamAssessment stream, String cause) {
@@ -189,7 +190,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
             goals.remove(stream);
             addObstacle(
                     stream,
-                    Messages.text("it could be given to a server that still has lent tags: %s", serversKeepingTags));
+                    Messages.format("it could be given to a server that still has lent tags: %s", serversKeepingTags));
             keepTagsFor(stream);
             blocked = findBlockedStream();
         }
@@ -250,7 +251,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                     "`%s` keeps %s, which it was lent: streams that stay there need these tags.",
                     server, temporaryTags.get(server));
         }
-        String strategy = "The meta group has a leader, " + Messages.of(String.valueOf(context.metaLeader()))
+        String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
                 + ", and every stream that comes home has a majority, so these are ordinary moves.";
         LeaderScope leaders = scope == Scope.EVERYTHING ? LeaderScope.ALL : LeaderScope.INVOLVED_STREAMS;
         return finishWithLeadersAndVerification(leaders, strategy, explainNothingToDo(unknownHomes));
@@ -260,7 +261,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         ServerModel model = context.model(server).orElseThrow();
         steps.servers()
                 .retag(model, model.tags(), "lend it them again: `stretchc plan fallback`")
-                .addWithReason("It gives back " + Messages.all(temporaryTags.getOrDefault(server, List.of()))
+                .addWithReason("It gives back " + Messages.quoteAll(temporaryTags.getOrDefault(server, List.of()))
                         + ". Its configuration is the compiled one again. No stream moves by that.");
     }
 
@@ -299,7 +300,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
 
     private static boolean hasStoppedRetrying(StreamAssessment stream) {
         return stream.state().now().origins().stream()
-                .flatMap(origin -> Stream.ofNullable(origin.heard()))
+                .flatMap(origin -> Stream.ofNullable(origin.sinceContact()))
                 .anyMatch(sinceLastContact -> sinceLastContact.compareTo(STALLED_COPY_THRESHOLD) >= 0);
     }
 

@@ -2,26 +2,26 @@ package io.stretchc.recovery.plan.failback;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.Readmission;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.MetaCondition.MajorityWithout;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
-import io.stretchc.recovery.steps.MetaCondition.MetaSaved;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaMember;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
-import io.stretchc.recovery.steps.ServerCondition.SwitchedOff;
+import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamDisabled;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,9 +70,9 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         String awaitMembersReason =
                 "Only the leader's own list proves the admission. No stream moves before all servers that can hold one"
                         + " are current members.";
-        String nothingToDoReason =
-                Messages.all(readmission.requestedServers(), " is a current member", " are current members")
-                        + " of the meta group, and streams and leaders are at home.";
+        String nothingToDoReason = Messages.quoteAllWithSuffix(
+                        readmission.requestedServers(), " is a current member", " are current members")
+                + " of the meta group, and streams and leaders are at home.";
         return finishFailback(awaitMembersReason, describeStrategy(), nothingToDoReason);
     }
 
@@ -84,7 +84,11 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
                 .addWithReason("A server that is stopped must not lead.");
         steps.servers()
                 .stopTemporarily(name, Role.STAND_IN)
-                .requires(new MetaLed(), new Answering(others), new MetaCurrent(others), new MajorityWithout(name))
+                .requires(
+                        new MetaLeaderElected(),
+                        new JetStreamEnabled(others),
+                        new MetaCurrent(others),
+                        new QuorumWithout(name))
                 .requires(conditionsForEmptyStart(others))
                 .addWithReason(
                         "It stands in for a server of the same name, and two processes of one name must not run at"
@@ -98,7 +102,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         Store store = readmission.membersStartEmpty() ? Store.EMPTY : Store.KEPT;
         StepDraft start = steps.servers()
                 .start(server, store, Readiness.CURRENT_MEMBER)
-                .requires(new MetaLed(), new Silent(List.of(name)));
+                .requires(new MetaLeaderElected(), new Unreachable(List.of(name)));
         if (store == Store.EMPTY) {
             start.irreversible()
                     .addWithReason(
@@ -108,7 +112,8 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
             start.addWithReason(
                     "It is still a member, so it starts with its store, and gets from the others what it missed.");
         }
-        String reason = "No other server is stopped before " + Messages.of(name) + " has the messages of the stream.";
+        String reason =
+                "No other server is stopped before " + Messages.quote(name) + " has the messages of the stream.";
         awaitStreams(unmovedStreamsOn(name), reason);
     }
 
@@ -116,11 +121,11 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         for (ServerName server : readmission.serversToStop()) {
             steps.servers()
                     .stopTemporarily(server, Role.SERVER)
-                    .requires(context.isMetaMember(server) ? new SwitchedOff(server) : new NotMetaMember(server))
+                    .requires(context.isMetaMember(server) ? new JetStreamDisabled(server) : new NotMetaMember(server))
                     .addWithReason(
                             "It was refused, or removed while it ran. It must start again, with the right store.");
         }
-        var leaderAdmits = new ArrayList<Condition>(List.of(new MetaLed()));
+        var leaderAdmits = new ArrayList<Condition>(List.of(new MetaLeaderElected()));
         ServerName follower = readmission.followerToRestart();
         if (follower != null) {
             restartAndMakeLeader(follower, currentMembers);
@@ -158,7 +163,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
      */
     private List<Condition> conditionsForEmptyStart(List<ServerName> members) {
         return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())
-                ? List.of(new MetaSaved(members))
+                ? List.of(new MetaSnapshotSaved(members))
                 : List.of();
     }
 
@@ -201,7 +206,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
                     + " meta group or a stream its majority.";
         }
         String duration = readmission.removedNamesExpire() ? "for five minutes" : "for good";
-        return Messages.text("""
+        return Messages.format("""
                     nats-server %s remembers removed names %s, in the memory of each member. One follower, `%s`, is restarted, becomes
                     leader, and admits them at once.""", context.version(), duration, follower);
     }

@@ -1,16 +1,16 @@
 package io.stretchc.recovery.plan.failback;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import java.util.List;
 
 /**
@@ -45,7 +45,7 @@ public final class RestorePlanner extends StreamFailbackPlanner {
     @Override
     protected PlanResult buildSteps() {
         if (returningServers.isSiteIntact(context)) {
-            return new PlanResult.NothingToDo(Messages.text("""
+            return new PlanResult.NothingToDo(Messages.format("""
                     All servers of the site `%s` answer and are members of the meta group under their old names: the site was not
                     given up.""", context.site()));
         }
@@ -55,13 +55,13 @@ public final class RestorePlanner extends StreamFailbackPlanner {
         for (ServerModel server : returningServers.servers()) {
             steps.servers()
                     .start(server, Store.EMPTY, Readiness.CURRENT_MEMBER)
-                    .requires(new MetaLed())
+                    .requires(new MetaLeaderElected())
                     .addWithReason(
                             "It comes back empty, under a name that was never removed, and joins the meta group by itself.");
         }
-        String strategy = "The meta group has a leader, " + Messages.of(String.valueOf(context.metaLeader()))
+        String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
                 + ": the site joins under new names, and no quorum needs to be forced.";
-        String nothingToDoReason = "The servers of the site " + Messages.of(context.site())
+        String nothingToDoReason = "The servers of the site " + Messages.quote(context.site())
                 + " are current members under new names, streams and leaders are at home, and nothing is left"
                 + " of the reserves that stood in for them.";
         return finishFailback(

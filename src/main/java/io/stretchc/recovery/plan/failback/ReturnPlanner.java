@@ -1,18 +1,18 @@
 package io.stretchc.recovery.plan.failback;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.MetaCondition.NaturalQuorum;
 import io.stretchc.release.ServerFact;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         String strategy =
                 "No server was removed: those that come back are still members. Reserves that took their place leave,"
                         + " if there are any.";
-        String nothingToDoReason = "Every server of the site " + Messages.of(context.site())
+        String nothingToDoReason = "Every server of the site " + Messages.quote(context.site())
                 + " is a current member, all streams are whole, and no reserve that bridged its absence is left.";
         return finishWithLeadersAndVerification(LeaderScope.ALL, strategy, nothingToDoReason);
     }

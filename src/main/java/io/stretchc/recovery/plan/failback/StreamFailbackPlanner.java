@@ -5,16 +5,16 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                     placement from which it could come back.
 
                     Give the stream three replicas: `nats stream edit %s
-                    --replicas=3`.""", stream.label(), ShellWord.of(stream.name()));
+                    --replicas=3`.""", stream.label(), ShellWord.quote(stream.name()));
             return;
         }
         interimPlacements.put(stream, interimTags.get());
@@ -140,7 +140,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                         "It goes to its placement. It has a quorum, so this is an ordinary move."));
 
         // Removing a standby replaces its replicas, but not a stale peer, and it would discard a single replica.
-        boolean isAlreadyAtGoal = Tag.same(stream.tags(), homeTags) && replicas == stream.replicas();
+        boolean isAlreadyAtGoal = Tag.areEquivalent(stream.tags(), homeTags) && replicas == stream.replicas();
         if (isAlreadyAtGoal && (hasStalePeer || (hasLeavingPeer && replicas == 1))) {
             decideDetour(stream, homeTags);
         }
@@ -241,7 +241,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     protected final void warnAboutOldStores(Collection<ServerName> servers) {
         List<String> stores = servers.stream()
                 .flatMap(server -> context.model(server).stream())
-                .filter(ServerModel::declared)
+                .filter(ServerModel::isDeclared)
                 .map(model -> model.host() + ":" + model.storeDir())
                 .toList();
         if (!stores.isEmpty()) {

@@ -1,12 +1,12 @@
 package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.LossReport;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.Technique;
@@ -72,7 +72,7 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
             findings.addWarning(
                     "The servers that this plan starts keep running until the site is back. They are members now;"
                             + " `stretchc plan --away "
-                            + ShellWord.of(context.site().text()) + "` removes them.");
+                            + ShellWord.quote(context.site().text()) + "` removes them.");
         }
     }
 }

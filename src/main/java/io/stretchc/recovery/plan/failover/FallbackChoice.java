@@ -1,15 +1,15 @@
 package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ final class FallbackChoice {
                 StreamAssessment stream = replacement.stream();
                 List<ServerName> candidates = findSuccessors(stream);
                 if (!keepsSites(stream, candidates)) {
-                    decisions.add(waitBecause(stream, Messages.text("""
+                    decisions.add(waitBecause(stream, Messages.format("""
                     %s It could be given a server that is lent tags for other streams, and would then be in fewer sites. Plan
                     for this stream alone when those are done.""", describeLiveReplicas(stream))));
                     continue;
@@ -74,7 +74,7 @@ final class FallbackChoice {
             return decideForMissingPeers(stream);
         }
         if (!stream.hasQuorum()) {
-            return waitBecause(stream, Messages.text("""
+            return waitBecause(stream, Messages.format("""
                     %s of %s replicas are alive, which is no majority: new replicas would discard what was acknowledged
                     without them. Start %s again[| (one is enough)]. If [it is|they are] gone for good, `stretchc plan
                     --lost` brings the stream back.""", livePeers(stream).size(), stream.groupSize(), deadPeers));
@@ -98,7 +98,7 @@ final class FallbackChoice {
         }
         if (fallback.isPresent()) {
             int movedReplicas = countMovedReplicas(stream, fallback.get());
-            String reason = Messages.text(
+            String reason = Messages.format(
                     """
                     %s Its fallback `%s` has enough servers for all of it, in no fewer sites than now: %s of its replicas
                     move, %s bytes each. No spare server can be lent its
@@ -119,13 +119,13 @@ final class FallbackChoice {
         String situation = "it has " + peers.size() + " of " + stream.replicas() + " replicas";
         List<ServerName> candidates = findSuccessors(stream);
         if (candidates.size() < missing) {
-            String available = candidates.isEmpty() ? "no other server" : "only " + Messages.all(candidates);
-            return waitBecause(stream, Messages.text("""
+            String available = candidates.isEmpty() ? "no other server" : "only " + Messages.quoteAll(candidates);
+            return waitBecause(stream, Messages.format("""
                     %s, and %s that answers has its tags. Start its servers, or give it another
                     placement.""", situation, available));
         }
         candidates.stream().limit(missing).forEach(temporaryTags::countReplica);
-        String reason = Messages.text("""
+        String reason = Messages.format("""
                     All its members answer, but %s. %s [has|have] its tags, and nothing adds a replica by itself. Scaled to the
                     members that it has, and back, it gets the missing %s.""", situation, candidates, missing == 1 ? "one" : missing);
         return new FallbackDecision.AddMissingPeers(stream, reason);
@@ -162,9 +162,9 @@ final class FallbackChoice {
         spares.forEach(server -> temporaryTags.assign(server, stream.tags()));
         String fallbackName = temporaryTags.fallbackNameOf(spares.get(0), placement);
         String comparison = fallback.map(target ->
-                        "; at " + Messages.all(target.tags()) + " " + movedByFallback + " replicas would move")
+                        "; at " + Messages.quoteAll(target.tags()) + " " + movedByFallback + " replicas would move")
                 .orElse("");
-        String description = "of the fallback " + Messages.of(fallbackName) + ", which "
+        String description = "of the fallback " + Messages.quote(fallbackName) + ", which "
                 + (spares.size() == 1 ? "is" : "are") + " lent its tags" + comparison;
         return Optional.of(replaceDeadPeers(stream, spares, description));
     }
@@ -197,7 +197,7 @@ final class FallbackChoice {
         List<ServerName> deadPeers = deadPeers(stream);
         successors.stream().limit(deadPeers.size()).forEach(temporaryTags::countReplica);
         String oneOf = successors.size() > deadPeers.size() ? "one of " : "";
-        String reason = Messages.text(
+        String reason = Messages.format(
                 """
                     %s %s [is|are] replaced by %s%s, %s: %s [replica is|replicas are] copied,
                     %s bytes.""",
@@ -217,7 +217,7 @@ final class FallbackChoice {
         for (Placement fallback : placements.fallbacksOf(placement)) {
             List<String> tags = fallback.tags();
             boolean isUsable = !tags.isEmpty()
-                    && !Tag.same(tags, stream.tags())
+                    && !Tag.areEquivalent(tags, stream.tags())
                     && placements.canHold(tags, stream.replicas())
                     && !placements.matchesUnavailableServer(tags);
             if (isUsable
@@ -266,16 +266,16 @@ final class FallbackChoice {
     private static String explainNoOption(
             StreamAssessment stream, Optional<Placement> placement, List<ServerName> deadCandidates) {
         if (!deadCandidates.isEmpty()) {
-            return Messages.text("""
+            return Messages.format("""
                     %s [has|have] its tags, but [is|are] silent too, and could be given a replica: the meta leader still counts a
                     server that was killed as alive for 150 s and more. Start [it|them], or try again in four minutes.""", deadCandidates);
         }
         if (placement.isEmpty() || placement.get().fallbacks().isEmpty()) {
-            return Messages.text("""
+            return Messages.format("""
                     No other server has %s, and its placement has no fallbacks. Give it `fallbacks` in the topology, or start its
                     servers.""", stream.tags());
         }
-        return Messages.text("""
+        return Messages.format("""
                     No server of the fallbacks %s can be lent its tags, and none of them can hold all of it without fewer sites or
                     a unique tag used twice. The stream is safest where it is until its servers are back.""", placement.get().fallbacks());
     }

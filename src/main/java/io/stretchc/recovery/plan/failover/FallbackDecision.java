@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.StreamMoves;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.List;
 
 /** What a fallback plan does with one degraded stream. */

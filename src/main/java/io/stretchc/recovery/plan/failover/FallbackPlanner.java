@@ -1,13 +1,13 @@
 package io.stretchc.recovery.plan.failover;
 
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -75,7 +75,7 @@ public final class FallbackPlanner extends AbstractScenarioPlanner {
                     replace`.""", deadPeers);
         }
         addCommonWarnings();
-        String strategy = "The meta group has a leader, " + Messages.of(String.valueOf(context.metaLeader()))
+        String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
                 + ", and no whole site is silent: replicas are placed elsewhere, and no server is removed from the"
                 + " meta group.";
         return finish(new Strategy(null, strategy));

@@ -2,17 +2,17 @@ package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.QuorumChoice;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.MetaCondition.MetaSaved;
-import io.stretchc.recovery.steps.MetaCondition.NobodyLeads;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
+import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
+import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderClaim;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.release.Technique;
 import java.util.List;
 import java.util.SortedMap;
@@ -58,20 +58,20 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
         for (ServerModel arbiter : quorumChoice.standbys()) {
             steps.servers()
                     .start(arbiter, Store.EMPTY, Readiness.REACHABLE)
-                    .requires(new Answering(context.survivors()), new Silent(context.allNamesInSite()))
+                    .requires(new JetStreamEnabled(context.survivors()), new Unreachable(context.allNamesInSite()))
                     .addWithReason("Its vote replaces a lost one.");
         }
     }
 
     private void startStandIns() {
         // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
-        List<Condition> lossWasNoticed = List.of(new NobodyLeads(), new MetaSaved(context.survivors()));
+        List<Condition> lossWasNoticed = List.of(new NoMetaLeaderClaim(), new MetaSnapshotSaved(context.survivors()));
         List<ServerModel> standIns = quorumChoice.standbys();
         for (ServerModel standIn : standIns) {
             boolean isFirst = standIn.equals(standIns.get(0));
             steps.servers()
                     .start(standIn, Store.EMPTY, Readiness.REACHABLE)
-                    .requires(new Answering(context.survivors()), new Silent(List.of(standIn.name())))
+                    .requires(new JetStreamEnabled(context.survivors()), new Unreachable(List.of(standIn.name())))
                     .requires(isFirst ? lossWasNoticed : List.of())
                     .irreversible()
                     .addWithReason("It votes as the lost server, whose name and peer id it has. All survivors must run"

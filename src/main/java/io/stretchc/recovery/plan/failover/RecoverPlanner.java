@@ -2,18 +2,18 @@ package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.MoveCapacity;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.QuorumChoice;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.Recreation;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.ScaleDown;
 import io.stretchc.recovery.steps.Backup;
@@ -97,7 +97,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     @Override
     protected PlanResult buildSteps() {
         if (isAlreadyRecovered()) {
-            return new PlanResult.NothingToDo(Messages.text("""
+            return new PlanResult.NothingToDo(Messages.format("""
                     The meta group has a leader, and neither it nor any stream counts a server of the site `%s`.""", context.site()));
         }
         steps.cluster().addSiteLossChecks("gone for good, or cut off for good");
@@ -269,7 +269,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private static boolean hasIncompleteReplica(StreamAssessment stream) {
-        return stream.state().now().copies().stream()
+        return stream.state().now().replicas().stream()
                 .anyMatch(replica -> replica.lastSequence() < stream.lastSequence());
     }
 
@@ -390,7 +390,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             findings.warn("A backup cannot be used, so what only it contains does not come back: %s", unusableBackup);
         }
         List<String> singleReplicaStreams = context.streams(
-                        stream -> !stream.isDegraded() && stream.impact() == LossEntry.Fate.SINGLE_ALIVE)
+                        stream -> !stream.isDegraded() && stream.impact() == LossEntry.Impact.SINGLE_ALIVE)
                 .map(stream -> stream.id().path())
                 .toList();
         if (!singleReplicaStreams.isEmpty()) {

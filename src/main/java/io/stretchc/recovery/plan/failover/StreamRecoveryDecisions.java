@@ -2,18 +2,18 @@ package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
-import io.stretchc.compiler.compile.StreamHome;
-import io.stretchc.language.diag.Messages;
+import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
@@ -167,7 +167,7 @@ final class StreamRecoveryDecisions {
     private void decideWithQuorum(StreamAssessment stream) {
         findings.addLoss(LossReport.forPermanentLoss(stream));
         boolean isSafeSingleReplica =
-                stream.impact() == LossEntry.Fate.SINGLE_ALIVE && !stream.isMovingToUnfillablePlacement(context);
+                stream.impact() == LossEntry.Impact.SINGLE_ALIVE && !stream.isMovingToUnfillablePlacement(context);
         if (order == RecoveryOrder.STAND_INS || isSafeSingleReplica) {
             return;
         }
@@ -211,14 +211,14 @@ final class StreamRecoveryDecisions {
         scaleDowns.add(new ScaleDown(stream, holders == replicas ? holders + 1 : holders, finalReplicas));
         if (finalReplicas < replicas) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
-                    || StreamHome.noted(/* hasDeclaredPlacement= */ false, context.version());
+                    || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
             String failback = failbackKnowsReplicas
                     ? "`stretchc plan restore` scales it back."
                     : "The topology does not declare it, so no plan scales it back: when the site is back, use"
                             + " `nats stream edit --replicas=" + replicas + "`.";
             findings.warn("""
                     The %s is scaled from %s to %s, since no placement has more servers without the site.
-                    %s""", stream.label(), replicas, Messages.count(finalReplicas, "replica"), failback);
+                    %s""", stream.label(), replicas, Messages.formatCount(finalReplicas, "replica"), failback);
         }
     }
 
@@ -309,11 +309,11 @@ final class StreamRecoveryDecisions {
         }
         LossEntry loss = stream.loss();
         if (order == RecoveryOrder.STAND_INS) {
-            findings.addLoss(loss.withReason(
-                    loss.why() + " With the stand-ins it comes back EMPTY and accepts writes, without any warning."));
+            findings.addLoss(loss.withReason(loss.reason()
+                    + " With the stand-ins it comes back EMPTY and accepts writes, without any warning."));
             return;
         }
-        String label = "stream " + Messages.of(loss.stream()) + " of " + Messages.of(loss.account());
+        String label = "stream " + Messages.quote(loss.stream()) + " of " + Messages.quote(loss.account());
         if (order == RecoveryOrder.MOVES_FIRST
                 && stream.revivedByRemovals()
                 && !stream.unreachableHolders().isEmpty()) {
@@ -343,7 +343,7 @@ final class StreamRecoveryDecisions {
         LossEntry loss = stream.loss();
         String consequence = "Until then it does not answer.";
         if (stream.revivedByRemovals()) {
-            loss = loss.withReason(loss.why()
+            loss = loss.withReason(loss.reason()
                     + " When the lost servers are removed, it comes back EMPTY on other servers and accepts writes,"
                     + " without any warning.");
             consequence = "Once the lost servers are removed, it comes back EMPTY and accepts writes. Stop its writers"

@@ -1,14 +1,14 @@
 package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.plan.PlanningContext;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.TagLists;
 import java.util.Collection;
@@ -122,7 +122,7 @@ final class TemporaryTagAllocator {
             ServerModel model = context.model(server).orElseThrow();
             steps.servers()
                     .retag(model, TagLists.union(model.tags(), hosts.tagsOf(server)), undo)
-                    .addWithReason("It is lent " + Messages.all(added)
+                    .addWithReason("It is lent " + Messages.quoteAll(added)
                             + ", so that it can be given replicas. Its own tags stay, and none of its replicas moves.");
         });
     }
@@ -132,9 +132,9 @@ final class TemporaryTagAllocator {
             return Optional.empty();
         }
         String servers = temporaryTags.entrySet().stream()
-                .map(entry -> Messages.of(entry.getKey()) + " (" + Messages.all(entry.getValue()) + ")")
+                .map(entry -> Messages.quote(entry.getKey()) + " (" + Messages.quoteAll(entry.getValue()) + ")")
                 .collect(Collectors.joining(", "));
-        return Optional.of(Messages.text("""
+        return Optional.of(Messages.format("""
                     Lent tags are in the configuration of %s, but not in the topology. Until they are given back, `compile` would
                     remove them, `verify` reports them, and new streams with these tags may be placed there too.""", servers));
     }

@@ -4,13 +4,13 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
@@ -70,7 +70,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         int remainingVotes = context.countVotes(Lists.without(context.metaMembers(), drainedServers));
         int needed = Technique.ARBITER.serversNeeded(context.version(), groupSize, remainingVotes);
         List<String> drainedSites = drainedServers.stream().map(context::siteOf).toList();
-        context.cluster().reserves(Role.ARBITER).stream()
+        context.cluster().standbys(Role.ARBITER).stream()
                 .filter(arbiter ->
                         !drainedSites.contains(context.siteOf(arbiter.name())) && !context.isReachable(arbiter.name()))
                 .limit(needed)
@@ -185,7 +185,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
     }
 
     private boolean hasStandInElsewhere(ServerModel arbiter) {
-        return context.cluster().reserves(Role.STAND_IN).stream()
+        return context.cluster().standbys(Role.STAND_IN).stream()
                 .anyMatch(standIn ->
                         standIn.name().equals(arbiter.name()) && !Objects.equals(standIn.site(), arbiter.site()));
     }

@@ -4,15 +4,15 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
             StreamAssessment stream, Reason reason, @FormatString String template, @Nullable Object... values) {
         List<String> peers =
                 stalePeers.inStream(stream).stream().map(Peer::label).toList();
-        findings.refuse(reason, "The %s counts %s, %s", stream.label(), peers, Messages.text(template, values));
+        findings.refuse(reason, "The %s counts %s, %s", stream.label(), peers, Messages.format(template, values));
     }
 
     /** If several dead peers leave in turn, one that is not yet marked as offline can be chosen to replace the next. */
@@ -176,7 +176,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (missing.isEmpty()) {
             return;
         }
-        String problem = Messages.text("""
+        String problem = Messages.format("""
                     %s [is|are] missing as a member: no answer, not in the meta group, or a stand-in in its place.""", missing);
         boolean standbyRuns = staleMembers.stream()
                         .anyMatch(member -> stalePeers.findRunningServer(member).isPresent())
@@ -269,7 +269,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
      */
     private void addWarnings() {
         warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);
-        String remainingServers = Messages.all(context.filterReachable(finalHosts()));
+        String remainingServers = Messages.quoteAll(context.filterReachable(finalHosts()));
         String howToCheck = ServerFact.CONFIG_DIGEST.isTrueFor(context.version())
                 ? "IV108 of `stretchc verify` names those of " + remainingServers + " that run another configuration."
                 : "nats-server " + context.version() + " does not report its configuration: look at the files of "

@@ -1,29 +1,29 @@
 package io.stretchc.recovery.plan.maintenance;
 
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.snapshot.StreamState.Copy;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
-import io.stretchc.recovery.steps.ServerCondition.Silent;
-import io.stretchc.recovery.steps.StreamCondition.CopyHeld;
-import io.stretchc.recovery.steps.StreamCondition.StreamLed;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
+import io.stretchc.recovery.steps.StreamCondition.ReplicaHasSequence;
+import io.stretchc.recovery.steps.StreamCondition.StreamLeaderAmong;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
@@ -62,7 +62,7 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     }
 
     private static long lastSequenceOn(ServerName server, StreamAssessment stream) {
-        return stream.state().copy(server).map(Copy::lastSequence).orElse(0L);
+        return stream.state().replicaOn(server).map(Replica::lastSequence).orElse(0L);
     }
 
     @Override
@@ -102,9 +102,9 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     }
 
     private static long highestSequence(StreamState stream, Predicate<ServerName> servers) {
-        return stream.now().copies().stream()
+        return stream.now().replicas().stream()
                 .filter(replica -> servers.test(replica.server()))
-                .mapToLong(Copy::lastSequence)
+                .mapToLong(Replica::lastSequence)
                 .max()
                 .orElse(0);
     }
@@ -148,17 +148,17 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
         findings.warn("""
                     Consumers may have lost their positions with the disks that came back empty. They then deliver messages again
                     that clients have acknowledged.""");
-        String strategy = "A leader never takes messages from a follower. So " + Messages.all(laggingServers)
+        String strategy = "A leader never takes messages from a follower. So " + Messages.quoteAll(laggingServers)
                 + " stop together and come back empty, and only a server with the messages can lead.";
         return finish(new Strategy(null, strategy));
     }
 
     /** The emptiest server stops first, because no server with messages may stop while an empty replica runs. */
     private void stopLaggingServers(List<ServerName> otherServers) {
-        var preconditions = new ArrayList<Condition>(
-                List.of(new MetaLed(), new MetaLeaderAmong(otherServers), new Answering(otherServers)));
-        streams.forEach(stream ->
-                preconditions.add(new CopyHeld(stream.id(), stream.serverAheadOfLeader(), stream.lastSequence())));
+        var preconditions = new ArrayList<Condition>(List.of(
+                new MetaLeaderElected(), new MetaLeaderAmong(otherServers), new JetStreamEnabled(otherServers)));
+        streams.forEach(stream -> preconditions.add(
+                new ReplicaHasSequence(stream.id(), stream.serverAheadOfLeader(), stream.lastSequence())));
         List<ServerName> emptiestFirst = laggingServers.stream()
                 .sorted(Comparator.comparing(this::sumOfLastSequences).thenComparing(Comparator.naturalOrder()))
                 .toList();
@@ -182,14 +182,14 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
         // starts.
         boolean emptyPeersCanElect = !ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version());
         List<Condition> ledByCompleteReplicas = streams.stream()
-                .<Condition>map(stream -> new StreamLed(stream.id(), List.of(stream.serverAheadOfLeader())))
+                .<Condition>map(stream -> new StreamLeaderAmong(stream.id(), List.of(stream.serverAheadOfLeader())))
                 .toList();
         for (ServerName server : laggingServers) {
             List<ServerName> stillStopped = List.copyOf(laggingServers.tailSet(server));
             boolean isFirst = server.equals(laggingServers.first());
             steps.servers()
                     .start(runningModelOf(server), Store.EMPTY, Readiness.REACHABLE)
-                    .requires(new MetaLed(), new Silent(stillStopped))
+                    .requires(new MetaLeaderElected(), new Unreachable(stillStopped))
                     .requires(emptyPeersCanElect && !isFirst ? ledByCompleteReplicas : List.of())
                     .irreversible()
                     .addWithReason("It gets all its streams from the servers that went on.");
@@ -206,21 +206,22 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     }
 
     private static LossEntry describeLoss(StreamAssessment stream) {
-        Copy leader = stream.state().copy(stream.leader()).orElseThrow();
+        Replica leader = stream.state().replicaOn(stream.leader()).orElseThrow();
         String discarded = "The present leader has no message.";
         if (leader.messages() != 0) {
-            discarded = Messages.text("""
+            discarded = Messages.format("""
                     What `%s` acknowledged since it leads is lost: it has %s messages up to sequence %s. Save them first with
                     `stretchc backup`.""", leader.server(), leader.messages(), leader.lastSequence());
         }
         List<ServerName> withMessages = stream.holders().stream()
                 .filter(holder -> lastSequenceOn(holder, stream) > 0)
                 .toList();
-        String reason = Messages.of(stream.serverAheadOfLeader()) + " has it up to sequence " + stream.lastSequence()
+        String reason = Messages.quote(stream.serverAheadOfLeader()) + " has it up to sequence " + stream.lastSequence()
                 + ", and all of that stays. " + discarded;
         return LossReport.entry(
                 stream,
-                LossEntry.Fate.of(withMessages.size(), stream.state().members().size()),
+                LossEntry.Impact.of(
+                        withMessages.size(), stream.state().members().size()),
                 withMessages,
                 reason);
     }

@@ -2,23 +2,23 @@ package io.stretchc.recovery.plan.maintenance;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.StreamAssessment;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.TagLists;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
-import io.stretchc.recovery.steps.MetaCondition.MetaLed;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ShellWord;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         lostServer = scenario.server();
         requestedSuccessor = scenario.by();
         affectedStreams = context.streams(stream ->
-                        stream.state().members().isEmpty() || stream.state().on(lostServer))
+                        stream.state().members().isEmpty() || stream.state().hasMember(lostServer))
                 .toList();
     }
 
@@ -120,7 +120,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     The majority of %s does not answer.
 
                     Start another of their servers first. If there is none, `stretchc plan --lost %s` gives them new
-                    replicas, and says what may be lost.""", withoutQuorum, ShellWord.of(lostServer.text()));
+                    replicas, and says what may be lost.""", withoutQuorum, ShellWord.quote(lostServer.text()));
         }
         List<String> withOtherDeadPeer = affectedStreamNames(stream -> stream.hasQuorum() && hasOtherDeadPeer(stream));
         if (!withOtherDeadPeer.isEmpty()) {
@@ -146,7 +146,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
 
     /** Finds the declared replacement that already runs, or else the first one that is not a member. */
     private Optional<ServerModel> findReplacementOrRefuse() {
-        Optional<ServerModel> replacement = context.cluster().replacements(lostServer.text()).stream()
+        Optional<ServerModel> replacement = context.cluster().replacementsOf(lostServer.text()).stream()
                 .filter(model -> !model.name().equals(lostServer))
                 .filter(model -> context.isReachable(model.name())
                         || !context.metaMembers().contains(model.name()))
@@ -186,7 +186,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
     private void checkNewReplicaIsSafe(StreamAssessment stream, ServerName successor) {
         List<ServerName> stayingPeers = Lists.without(stream.peers(), List.of(lostServer));
         List<ServerName> deadCandidates =
-                context.filterUnreachable(ServerModel.names(context.cluster().matching(stream.tags()))).stream()
+                context.filterUnreachable(ServerModel.names(context.cluster().votersMatching(stream.tags()))).stream()
                         .filter(server -> !server.equals(lostServer) && !stayingPeers.contains(server))
                         .toList();
         if (!deadCandidates.isEmpty()) {
@@ -201,8 +201,8 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         int sitesBefore = spread.countSites(Lists.concat(stayingPeers, List.of(lostServer)));
         if (candidates.isEmpty() || spread.countSitesInWorstCase(stayingPeers, candidates, 1) < sitesBefore) {
             String problem = candidates.isEmpty()
-                    ? Messages.of(successor) + " cannot take a replica of it"
-                    : "with " + Messages.of(successor) + " its replicas could end up in fewer sites";
+                    ? Messages.quote(successor) + " cannot take a replica of it"
+                    : "with " + Messages.quote(successor) + " its replicas could end up in fewer sites";
             findings.refuse(
                     Reason.NOWHERE_TO_GO, """
                     The %s is placed at %s, and %s.
@@ -221,7 +221,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         steps.cluster()
                 .awaitCurrentMembers(members)
                 .addWithReason("No replica is placed and no server is removed before all are current members.");
-        String replaceReason = "Its replica on " + Messages.of(lostServer)
+        String replaceReason = "Its replica on " + Messages.quote(lostServer)
                 + " is gone. The others have all messages, and another server with its tags takes its place.";
         for (StreamAssessment stream : affectedStreams) {
             moves.replacePeers(
@@ -229,17 +229,17 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         }
         if (context.metaMembers().contains(lostServer)) {
             List<Condition> successorIsReady =
-                    List.of(new Answering(List.of(successor.name())), new MetaCurrent(List.copyOf(members)));
+                    List.of(new JetStreamEnabled(List.of(successor.name())), new MetaCurrent(List.copyOf(members)));
             steps.cluster()
                     .removeDeadMember(lostServer, successorIsReady)
                     .addWithReason("No stream counts it any more. After the removal its name cannot come back for five"
                             + " minutes; up to 2.10.27 and 2.11.1, for as long as the members run.");
         }
         addWarnings(successor);
-        String strategy = Messages.text("""
+        String strategy = Messages.format("""
                     The meta group has a leader, `%s`: `%s` joins before `%s` is removed, and no quorum needs to be
                     forced.""", context.metaLeader(), successor.name(), lostServer);
-        String nothingToDoReason = Messages.text("""
+        String nothingToDoReason = Messages.format("""
                     `%s` has the role of `%s`, which is a member neither of the meta group nor of any
                     stream.""", successor.name(), lostServer);
         return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, strategy, nothingToDoReason);
@@ -250,9 +250,9 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         if (model.role() == Role.REPLACEMENT) {
             steps.servers()
                     .start(model, Store.EMPTY, Readiness.CURRENT_MEMBER)
-                    .requires(new MetaLed())
+                    .requires(new MetaLeaderElected())
                     .addWithReason(
-                            "It has the tags of " + Messages.of(lostServer)
+                            "It has the tags of " + Messages.quote(lostServer)
                                     + ", starts empty under a name that was never removed, and joins the meta group by itself.");
         }
         List<String> currentTags = context.tagsOf(successor.name());
@@ -261,8 +261,8 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
             List<String> tags = TagLists.union(TagLists.union(model.tags(), currentTags), successor.inheritedTags());
             steps.servers()
                     .retag(model, tags, "give it the tags of the topology again, when no stream needs them")
-                    .addWithReason("It is given " + Messages.all(missingTags) + ", for the role of "
-                            + Messages.of(lostServer) + ". Its own tags stay, and none of its replicas moves.");
+                    .addWithReason("It is given " + Messages.quoteAll(missingTags) + ", for the role of "
+                            + Messages.quote(lostServer) + ". Its own tags stay, and none of its replicas moves.");
         }
     }
 
@@ -276,7 +276,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         }
         List<String> tags = successor.inheritedTags();
         String tagAdvice =
-                tags.isEmpty() ? "" : ", and give " + Messages.of(successor.name()) + " " + Messages.all(tags);
+                tags.isEmpty() ? "" : ", and give " + Messages.quote(successor.name()) + " " + Messages.quoteAll(tags);
         findings.warn("Afterwards, update the topology: take `%s` out%s.", lostServer, tagAdvice);
     }
 }

@@ -3,8 +3,8 @@ package io.stretchc.recovery.plan.maintenance;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.PlanningContext;
-import io.stretchc.recovery.plan.StreamAssessment;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Peer;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -86,7 +86,7 @@ public final class StalePeers {
     }
 
     boolean isMetaMember(String peerId) {
-        return context.snapshot().meta().counts(peerId);
+        return context.snapshot().meta().hasMember(peerId);
     }
 
     private Stream<Member> undeclaredMembers() {

@@ -1,18 +1,18 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.cluster.status.ShownWord;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Messages;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanningContext;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.UpgradeServer;
-import io.stretchc.release.KnownReleases;
+import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import io.stretchc.release.Upgrades;
@@ -51,18 +51,18 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     public UpgradePlanner(PlanningContext context, Scenario.Upgrade scenario) {
         super(context, scenario, context.reachableMemberTags());
         target = scenario.to();
-        usesFeatureFlag = scenario.direct() && !Upgrades.runTogether(context.version(), target);
+        usesFeatureFlag = scenario.direct() && !Upgrades.areCompatible(context.version(), target);
         context.reachableServers().forEach((name, state) -> versions.put(name, state.version()));
         context.serversWithoutJetStream().forEach((name, state) -> versions.put(name, state.version()));
     }
 
     @Override
     protected void decide() {
-        if (KnownReleases.skips(target)) {
+        if (KnownVersions.wasSkipped(target)) {
             findings.refuse(Reason.VERSIONS, """
                     There is no nats-server %s.
 
-                    The releases next to it are %s.""", target, KnownReleases.nextTo(target));
+                    The releases next to it are %s.""", target, KnownVersions.neighboursOf(target));
             return;
         }
         Optional<ServerVersion> newer = versions.values().stream()
@@ -127,7 +127,8 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
             return approach;
         }
         return approach + " nats-server " + target + " must not run beside " + context.version() + ": "
-                + Upgrades.harm(context.version(), target).orElseThrow() + ". So all servers run " + rounds.get(0)
+                + Upgrades.describeIncompatibility(context.version(), target).orElseThrow() + ". So all servers run "
+                + rounds.get(0)
                 + " first.";
     }
 
@@ -163,7 +164,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         if (!ServerFact.CONSUMER_LIMIT_CHANGES.isTrueFor(context.version())) {
             ServerVersion intermediate =
                     Upgrades.path(context.version(), target).get(0);
-            remedy = Messages.text("""
+            remedy = Messages.format("""
                     nats-server %s does not change `max_consumers`, but %s does: upgrade to that release, set a higher
                     `max_consumers`, and only then upgrade to
                     %s.""", context.version(), intermediate, target);
@@ -177,7 +178,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         findings.warn("""
                     Move, scale and create no stream before the last server runs %s: between releases such a change may be blocked,
                     or be lost without an error.""", target);
-        String topologyFile = ShownWord.of(context.input().source().file());
+        String topologyFile = DisplayedArgument.quote(context.input().source().file());
         Technique oldTechnique = Technique.bestOn(context.version());
         Technique newTechnique = Technique.bestOn(target);
         if (oldTechnique != newTechnique) {

@@ -7,7 +7,7 @@ import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.ConsumerLoss;
-import io.stretchc.recovery.plan.ConsumerLoss.Fate;
+import io.stretchc.recovery.plan.ConsumerLoss.Outcome;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -15,7 +15,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,8 @@ class ConsumerLossesTest {
         world.stream("foo").unseen.add("c1");
         world.killed("us_2");
         return LostSite.planned(Planner.plan(
-                new PlanInput(SilentServer.TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:s", null), scenario));
+                new PlanInput(UnreachableServerFixtures.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null),
+                scenario));
     }
 
     @Test
@@ -38,8 +39,8 @@ class ConsumerLossesTest {
                 .singleElement()
                 .satisfies(l -> {
                     assertThat(l.consumers()).containsExactly("c1");
-                    assertThat(l.fate()).isEqualTo(Fate.LOST);
-                    assertThat(l.why()).contains("`us_2`", "may be delivered again", "start `us_2` instead");
+                    assertThat(l.outcome()).isEqualTo(Outcome.LOST);
+                    assertThat(l.reason()).contains("`us_2`", "may be delivered again", "start `us_2` instead");
                 });
     }
 
@@ -47,8 +48,8 @@ class ConsumerLossesTest {
     void replacementResetsConsumerWithoutSurvivingReplica() {
         assertThat(silentServer(new Scenario.Replace(new ServerName("us_2"), null))
                         .consumers())
-                .extracting(ConsumerLoss::fate)
-                .containsExactly(Fate.LOST);
+                .extracting(ConsumerLoss::outcome)
+                .containsExactly(Outcome.LOST);
     }
 
     @ParameterizedTest
@@ -62,8 +63,8 @@ class ConsumerLossesTest {
 
         assertThat(plan.consumers())
                 .filteredOn(l -> l.stream().equals("foo"))
-                .extracting(ConsumerLoss::consumers, ConsumerLoss::fate)
-                .containsExactly(tuple(List.of("c1"), Fate.LOST), tuple(List.of("dur"), Fate.KEPT));
+                .extracting(ConsumerLoss::consumers, ConsumerLoss::outcome)
+                .containsExactly(tuple(List.of("c1"), Outcome.LOST), tuple(List.of("dur"), Outcome.KEPT));
         assertThat(plan.consumers()).extracting(ConsumerLoss::stream).doesNotContain("usr3", "em2");
     }
 
@@ -101,13 +102,13 @@ class ConsumerLossesTest {
                 .singleElement()
                 .satisfies(l -> {
                     assertThat(l.consumers()).containsExactly("dur");
-                    assertThat(l.fate()).isEqualTo(Fate.GOES_BACK);
-                    assertThat(l.why()).contains("at the positions in its backup", "may be delivered again");
+                    assertThat(l.outcome()).isEqualTo(Outcome.GOES_BACK);
+                    assertThat(l.reason()).contains("at the positions in its backup", "may be delivered again");
                 });
         assertThat(PlannedScenario.of("recover-anew", "2.12.8").plan().consumers())
                 .filteredOn(l -> l.stream().equals("foo"))
-                .extracting(ConsumerLoss::fate)
-                .containsExactly(Fate.LOST);
+                .extracting(ConsumerLoss::outcome)
+                .containsExactly(Outcome.LOST);
     }
 
     @Test
@@ -117,12 +118,12 @@ class ConsumerLossesTest {
 
         assertThat(plan.consumers())
                 .filteredOn(l -> l.stream().equals("foo"))
-                .extracting(ConsumerLoss::fate)
-                .containsExactly(Fate.WAITS);
+                .extracting(ConsumerLoss::outcome)
+                .containsExactly(Outcome.WAITS);
     }
 
     @Test
     void consumersWithQuorumAreNotInLossReport() {
-        assertThat(SilentServer.fallback("2.10.27").consumers()).isEmpty();
+        assertThat(UnreachableServerFixtures.fallback("2.10.27").consumers()).isEmpty();
     }
 }

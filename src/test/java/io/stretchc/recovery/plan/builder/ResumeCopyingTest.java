@@ -6,13 +6,13 @@ import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.plan.Former;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.simulate.Simulator;
-import io.stretchc.recovery.steps.StreamAction.ResumeCopying;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ class ResumeCopyingTest {
         assertThat(ids.get(ids.indexOf("resume-APP-foo") - 1)).startsWith("await-APP-foo");
         assertThat(plan.steps())
                 .extracting(s -> s.action())
-                .contains(new ResumeCopying(new StreamId("APP", "foo"), List.of("em2")));
+                .contains(new ResumeSourcing(new StreamId("APP", "foo"), List.of("em2")));
     }
 
     @Test
@@ -59,7 +59,7 @@ class ResumeCopyingTest {
         assertThat(recover(world).losses())
                 .filteredOn(l -> l.stream().equals("usr3"))
                 .singleElement()
-                .satisfies(l -> assertThat(l.why()).contains("is still in `r1em`"));
+                .satisfies(l -> assertThat(l.reason()).contains("is still in `r1em`"));
     }
 
     /** The copying streams move next, and a move can undo an earlier leader transfer. */
@@ -78,7 +78,7 @@ class ResumeCopyingTest {
         assertThat(LostSite.ids(plan))
                 .containsSubsequence("resume-APP-first", "lead-APP-copy")
                 .containsSubsequence("move-APP-moves", "lead-APP-copy");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), World.TOPOLOGY), plan)
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
     }
@@ -86,7 +86,7 @@ class ResumeCopyingTest {
     @ParameterizedTest
     @CsvSource({"2.10.14, false", "2.10.27, true", "2.15.2, true", "2.15.3, false"})
     void copyingStreamStepsDownAfterGettingSecondReplica(String version, boolean needed) {
-        World world = Former.removed(version, "us_1", "us_2", "us_3");
+        World world = StalePeerFixtures.removed(version, "us_1", "us_2", "us_3");
         world.stream("foo").replicas = 1;
         assertThat(LostSite.ids(restore(world))).doesNotContain("resume-APP-foo");
 
@@ -100,7 +100,7 @@ class ResumeCopyingTest {
     @ParameterizedTest
     @CsvSource({"2.9.25, false", "2.14.10, true", "2.15.3, false"})
     void scaleDownThatMaySkipSourcedMessagesCausesWarning(String version, boolean some) {
-        World world = LostSite.whole(version);
+        World world = LostSite.beforeLoss(version);
         world.stream("foo").more = ",\"sources\":[{\"name\":\"em2\"}]";
         Plan plan = LostSite.planned(LostSite.result(
                 world,
@@ -134,7 +134,7 @@ class ResumeCopyingTest {
         Plan plan = LostSite.planned(LostSite.result(world, World.TOPOLOGY, new Scenario.Home(), null));
 
         assertThat(LostSite.ids(plan)).containsSubsequence("scale-APP-copy", "resume-APP-copy", "scale-APP-copy~2");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), World.TOPOLOGY), plan)
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
     }

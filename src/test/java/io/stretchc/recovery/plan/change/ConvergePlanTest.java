@@ -6,10 +6,10 @@ import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
-import io.stretchc.cluster.status.Configurations;
+import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Finding;
+import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Invariant;
-import io.stretchc.cluster.status.Invariants;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.World;
@@ -28,7 +28,7 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -83,14 +83,14 @@ class ConvergePlanTest {
     void missingStreamIsRestoredFromBackupOrCreatedEmptyWithWarning() {
         World world = World.healthy().without("foo");
         var kept = new TreeMap<>(Map.of(new StreamId("APP", "foo"), LostSite.BACKUP));
-        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:s", null, kept, List.of());
+        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null, kept, List.of());
         Scenario change = LostSite.change(List.of(), List.of());
 
         Plan restored = LostSite.planned(Planner.plan(input, change));
         assertThat(LostSite.ids(restored)).contains("restore-APP-foo");
         assertThat(restored.losses())
                 .singleElement()
-                .satisfies(l -> assertThat(l.why()).contains("what was acknowledged after that is lost"));
+                .satisfies(l -> assertThat(l.reason()).contains("what was acknowledged after that is lost"));
         assertThat(LostSite.planned(LostSite.result(world, World.TOPOLOGY, change, null))
                         .warnings())
                 .anyMatch(w -> w.contains("`foo` of `APP` is created empty") && w.contains("`--backups DIR`"));
@@ -122,8 +122,8 @@ class ConvergePlanTest {
         assertThat(LostSite.planned(ChangedTopology.result(world, "", "")).consumers())
                 .singleElement()
                 .satisfies(c -> {
-                    assertThat(c.fate()).isEqualTo(ConsumerLoss.Fate.LOST);
-                    assertThat(c.why()).endsWith("`nats consumer edit --replicas=3 foo dur`.");
+                    assertThat(c.outcome()).isEqualTo(ConsumerLoss.Outcome.LOST);
+                    assertThat(c.reason()).endsWith("`nats consumer edit --replicas=3 foo dur`.");
                 });
     }
 
@@ -162,13 +162,13 @@ class ConvergePlanTest {
         World world = ChangedTopology.cluster("2.12.15");
         var converge = LostSite.change(List.of(), List.of());
 
-        assertThat(LostSite.result(world, SilentServer.TOPOLOGY, converge, null))
+        assertThat(LostSite.result(world, UnreachableServerFixtures.TOPOLOGY, converge, null))
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         r -> assertThat(r.reasons()).extracting(Refusal::reason).containsExactly(Reason.VERSIONS));
 
         world.server("us_1").version = "2.12.14";
-        assertThat(LostSite.result(world, SilentServer.TOPOLOGY, converge, null))
+        assertThat(LostSite.result(world, UnreachableServerFixtures.TOPOLOGY, converge, null))
                 .isNotInstanceOf(PlanResult.Refused.class);
     }
 
@@ -208,7 +208,7 @@ class ConvergePlanTest {
         Plan plan = proved(world, "replicas: 3, placement: ha1", "replicas: " + replicas + ", placement: ha1");
 
         assertThat(String.join(" ", LostSite.ids(plan))).isEqualTo(steps);
-        assertThat(plan.losses()).extracting(LossEntry::fate).containsExactly(LossEntry.Fate.FEWER_SITES);
+        assertThat(plan.losses()).extracting(LossEntry::impact).containsExactly(LossEntry.Impact.FEWER_SITES);
     }
 
     @Test
@@ -232,7 +232,7 @@ class ConvergePlanTest {
 
         assertThat(plan.losses())
                 .singleElement()
-                .satisfies(l -> assertThat(l.why())
+                .satisfies(l -> assertThat(l.reason())
                         .isEqualTo("Its replicas are in 2 sites now. When this plan is done, all of them may be in one"
                                 + " site, and are then lost with it."));
     }
@@ -246,11 +246,11 @@ class ConvergePlanTest {
         }
         ResolvedTopology topology = Topologies.resolve(text);
         List<ServerName> retagged = topology.backbone().servers().stream()
-                .filter(s -> !Tag.same(s.tags(), world.server(s.name().text()).tags))
+                .filter(s -> !Tag.areEquivalent(s.tags(), world.server(s.name().text()).tags))
                 .map(ServerModel::name)
                 .toList();
         Plan plan = LostSite.planned(LostSite.result(world, topology, LostSite.change(retagged, List.of()), null));
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), topology), plan)
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), topology), plan)
                         .violations())
                 .isEmpty();
         return plan;
@@ -276,7 +276,7 @@ class ConvergePlanTest {
         assertThat(LostSite.refused(ChangedTopology.result(world, "", "")))
                 .singleElement()
                 .satisfies(
-                        refusal -> assertThat(refusal.sentence()).contains("`APP/foo`", "`storage` `memory` → `file`"));
+                        refusal -> assertThat(refusal.problem()).contains("`APP/foo`", "`storage` `memory` → `file`"));
     }
 
     @ParameterizedTest
@@ -298,7 +298,7 @@ class ConvergePlanTest {
 
         if (changed == null) {
             assertThat(LostSite.refused(result))
-                    .anyMatch(r -> r.sentence().contains("nats-server " + version + " does not make"));
+                    .anyMatch(r -> r.problem().contains("nats-server " + version + " does not make"));
         } else {
             var edit = (EditStream)
                     step(LostSite.planned(result).steps(), "edit-APP-moves").action();
@@ -339,21 +339,21 @@ class ConvergePlanTest {
         copies.subjects = List.of();
         copies.more = ",\"mirror\":{\"name\":\"moves\"}";
         world.with("copies", copies).stream(name).more = has;
-        ClusterSnapshot seen = world.look();
+        ClusterSnapshot seen = world.snapshot();
         PlanResult result = ChangedTopology.result(world, "", "");
 
-        var verify =
-                Invariants.judge(new CheckContext(ChangedTopology.TOPOLOGY, seen, null, null, Configurations.UNKNOWN))
-                        .stream()
-                        .filter(f ->
-                                f.invariant() == Invariant.IV205 && f.subject().endsWith("/" + name))
-                        .map(Finding::evidence);
-        var status = StatusReader.read(ChangedTopology.TOPOLOGY, seen, null, "t.yaml", List.of()).troubles().stream()
-                .filter(t -> t.reason() == io.stretchc.cluster.status.ProblemKind.CONFIG_DIFFERS
-                        && t.stream().equals(name))
-                .map(Problem::text);
+        var verify = HealthChecks.evaluateInvariants(
+                        new CheckContext(ChangedTopology.TOPOLOGY, seen, null, null, ConfigComparison.UNKNOWN))
+                .stream()
+                .filter(f -> f.invariant() == Invariant.IV205 && f.subject().endsWith("/" + name))
+                .map(Finding::evidence);
+        var status =
+                StatusReader.read(ChangedTopology.TOPOLOGY, seen, null, "t.yaml", List.of()).streamProblems().stream()
+                        .filter(t -> t.kind() == io.stretchc.cluster.status.ProblemKind.CONFIG_DIFFERS
+                                && t.stream().equals(name))
+                        .map(Problem::text);
         var planned = result instanceof PlanResult.Refused refused
-                ? refused.reasons().stream().map(Refusal::sentence).filter(s -> s.contains("`APP/" + name + "`"))
+                ? refused.reasons().stream().map(Refusal::problem).filter(s -> s.contains("`APP/" + name + "`"))
                 : LostSite.planned(result).steps().stream()
                         .filter(s -> s.id().text().equals("edit-APP-" + name))
                         .map(Step::reason);
@@ -370,7 +370,7 @@ class ConvergePlanTest {
 
         assertThat(LostSite.refused(ChangedTopology.result(world, "us_1", "")))
                 .singleElement()
-                .satisfies(r -> assertThat(r.sentence())
+                .satisfies(r -> assertThat(r.problem())
                         .startsWith("`us_1` did not report when it last loaded its configuration"));
         assertThat(ChangedTopology.result(world, "", "us_1")).isInstanceOf(PlanResult.Planned.class);
     }
@@ -411,7 +411,7 @@ class ConvergePlanTest {
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons()).singleElement().satisfies(r -> {
                             assertThat(r.reason()).isEqualTo(Reason.NOWHERE_TO_GO);
-                            assertThat(r.sentence()).contains("`single`", "`us_2`", "`unique:us_2`");
+                            assertThat(r.problem()).contains("`single`", "`us_2`", "`unique:us_2`");
                         }));
     }
 
@@ -438,7 +438,9 @@ class ConvergePlanTest {
         assertThat(LostSite.ids(plan))
                 .anyMatch(id -> id.startsWith("lead-meta-off-"))
                 .contains("move-APP-moves");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), ChangedTopology.TOPOLOGY), plan)
+        assertThat(Simulator.prove(
+                                io.stretchc.recovery.simulate.World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
+                                plan)
                         .violations())
                 .isEmpty();
     }
@@ -496,7 +498,9 @@ class ConvergePlanTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(String.join(" ", LostSite.ids(plan))).isEqualTo(steps);
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), ChangedTopology.TOPOLOGY), plan)
+        assertThat(Simulator.prove(
+                                io.stretchc.recovery.simulate.World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
+                                plan)
                         .violations())
                 .isEmpty();
     }

@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
-import io.stretchc.change.survival.AfterLoss;
+import io.stretchc.change.survival.SimulatedLoss;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -40,7 +40,7 @@ final class DeadEndStatesTest {
     private static final Scenario.Upgrade UPGRADE = new Scenario.Upgrade(new ServerVersion(2, 11, 17), false);
 
     private static ClusterSnapshot running(ResolvedTopology topology) {
-        return AfterLoss.declared(topology, new ServerVersion(2, 10, 27), Set.of());
+        return SimulatedLoss.ofDeclaredCluster(topology, new ServerVersion(2, 10, 27), Set.of());
     }
 
     /** Returns the ids of the steps of a plan, which must be safe. */
@@ -103,7 +103,7 @@ final class DeadEndStatesTest {
         world.killed("emea_1", "emea_2", "emea_3", "old_1", "old_2", "old_3").rescued(3);
         var lost = new SiteName("emea,old_1,old_2,old_3");
 
-        assertThat(planAndProve(World.TOPOLOGY, world.look(), new Scenario.Recover(lost)))
+        assertThat(planAndProve(World.TOPOLOGY, world.snapshot(), new Scenario.Recover(lost)))
                 .contains("remove-old_1");
     }
 
@@ -112,17 +112,17 @@ final class DeadEndStatesTest {
     void aServerThatTheTopologyNoLongerHasIsNotStarted() {
         World world = World.healthy().joined("old_1").killed("old_1", "us_1");
         var away = new Scenario.Return(new SiteName("old_1,us_1"));
-        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:s", null);
+        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
 
         assertThat(LostSite.refused(Planner.plan(input.about(away.site()), away)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.sentence()).startsWith("`old_1` is a member that the topology no longer"));
+                .satisfies(r -> assertThat(r.problem()).startsWith("`old_1` is a member that the topology no longer"));
     }
 
     /** The stream's new peers are empty, and do not vote while it has lost peers (2.12.15). */
     @Test
     void lostPeersAreRemovedFromAStreamThatWasBeingMoved() {
-        World world = LostSite.whole("2.12.15");
+        World world = LostSite.beforeLoss("2.12.15");
         var moved = new World.Stream("emea_2", "emea_3", "us_3", "emea_1", "us_1", "us_2");
         moved.replicas = 3;
         moved.leader = null;
@@ -131,7 +131,7 @@ final class DeadEndStatesTest {
         ResolvedTopology topology =
                 Topologies.resolve(LostSite.TEXT.replace("server_version: 2.10.27", "server_version: 2.12.15"));
 
-        assertThat(planAndProve(topology, world.look(), new Scenario.Recover(new SiteName("emea_3,us_3"))))
+        assertThat(planAndProve(topology, world.snapshot(), new Scenario.Recover(new SiteName("emea_3,us_3"))))
                 .containsSubsequence("remap-APP-moved", "remap-APP-moved~2", "remove-emea_3");
     }
 
@@ -143,7 +143,7 @@ final class DeadEndStatesTest {
         stream.leader = null;
         world.server("us_1").version = "2.12.15";
 
-        assertThat(planAndProve(World.TOPOLOGY, world.look(), new Scenario.Purge()))
+        assertThat(planAndProve(World.TOPOLOGY, world.snapshot(), new Scenario.Purge()))
                 .contains("remove-old_1");
     }
 }

@@ -135,7 +135,7 @@ class DecisionTableTest {
     void aFailureOfThePlannerEndsTheSelection() {
         var failure = new IllegalStateException("unsafe plan");
         var selector = new ScenarioSelector(
-                inputOf(World.TOPOLOGY, streamLackingAPeer().look()),
+                inputOf(World.TOPOLOGY, streamLackingAPeer().snapshot()),
                 (input, scenario) -> {
                     throw failure;
                 },
@@ -194,7 +194,7 @@ class DecisionTableTest {
 
     @Test
     void aRenameInAShrunkenMetaGroupIsOnlyAssumedWithoutReportedSettings() {
-        World world = withoutUs().started("old_1").counting(4, "emea_1", "emea_2", "emea_3", "old_1");
+        World world = withoutUs().started("old_1").withMetaMembers(4, "emea_1", "emea_2", "emea_3", "old_1");
 
         assertThat(evidenceOf(decide(world, anyPlan()))).contains(Kind.RENAME_ASSUMED);
         assertThat(evidenceOf(decide(reporting(world, ROUTES_TO_NOBODY), anyPlan())))
@@ -221,13 +221,13 @@ class DecisionTableTest {
     }
 
     private static World justStarted() {
-        World world = World.healthy().counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         world.server("us_3").links = new Links("2026-01-01T00:00:30Z", List.of(), List.of(), null, null, 0, List.of());
         return world;
     }
 
     private static World unfinishedRecovery() {
-        World world = World.healthy().killed(US).counting(3, "emea_1", "emea_2", "emea_3");
+        World world = World.healthy().killed(US).withMetaMembers(3, "emea_1", "emea_2", "emea_3");
         world.stream("foo").leader = null;
         return world;
     }
@@ -236,14 +236,14 @@ class DecisionTableTest {
         return World.healthy()
                 .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
-                .counting(3, "emea_1", "emea_2", "emea_3");
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
     }
 
     private static World renamedUs3() {
         return World.healthy()
                 .killed("us_3")
                 .started("old_3")
-                .counting(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "old_3");
+                .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "old_3");
     }
 
     private static World interruptedUpgrade() {
@@ -263,11 +263,11 @@ class DecisionTableTest {
                         .backbone()
                         .server(new ServerName(server))
                         .orElseThrow()
-                        .route();
+                        .routeAddress();
     }
 
     private static ClusterSnapshot standaloneServer() {
-        ServerState server = World.healthy().look().servers().get(0);
+        ServerState server = World.healthy().snapshot().servers().get(0);
         var alone = new ServerState(
                 server.name(),
                 server.peer(),
@@ -287,8 +287,9 @@ class DecisionTableTest {
         ResolvedTopology topology =
                 Topologies.resolve(Topologies.STRETCH.replaceAll("cluster: 42(\\d\\d)", "cluster: 42$1, gateway: 72$1")
                         + "gateway: { clusters: [{ name: B, hosts: [\"10.1.0.1:7222\"] }] }\n");
-        World world = World.healthy().leaderless().counting(13, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
-        return decide(topology, world.look(), NOTHING);
+        World world =
+                World.healthy().leaderless().withMetaMembers(13, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
+        return decide(topology, world.snapshot(), NOTHING);
     }
 
     private static Example example(Decision decision, String answer, Kind... evidence) {
@@ -300,7 +301,7 @@ class DecisionTableTest {
     }
 
     private static Decision decide(World world, PlanResult change, String... plannable) {
-        return decide(World.TOPOLOGY, world.look(), change, plannable);
+        return decide(World.TOPOLOGY, world.snapshot(), change, plannable);
     }
 
     /**
@@ -324,7 +325,7 @@ class DecisionTableTest {
 
     private static PlanResult anyPlan() {
         return new PlanResult.Planned(
-                Plan.empty(inputOf(World.TOPOLOGY, World.healthy().look()), "stub"));
+                Plan.empty(inputOf(World.TOPOLOGY, World.healthy().snapshot()), "stub"));
     }
 
     private static PlanResult refusal(Reason reason) {

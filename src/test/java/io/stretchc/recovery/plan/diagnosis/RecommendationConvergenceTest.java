@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.Contradiction;
+import io.stretchc.cluster.snapshot.SnapshotConsistency;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -57,7 +57,7 @@ class RecommendationConvergenceTest {
             boolean bridged = !word.equals("bridge") || !version.equals("2.12.15"); // nothing can bridge a loss there
             boolean newer = !word.equals("upgrade") || !version.equals("2.15.3"); // nothing is newer than that
             if (word.equals("recover-scattered")) {
-                walk(World.of(LostSite.scattered(version).look(), LostSite.WHOLE), LostSite.WHOLE, List.of(), word);
+                walk(World.of(LostSite.scattered(version).snapshot(), LostSite.WHOLE), LostSite.WHOLE, List.of(), word);
             } else if (bridged && newer) {
                 PlannedScenario scenario = PlannedScenario.of(word, version);
                 walk(scenario.start(), scenario.topology(), List.of(), word);
@@ -93,7 +93,8 @@ class RecommendationConvergenceTest {
         var gone = new StopServer(new ServerName("us_3"), Role.STAND_IN);
         World start = AfterRecovery.after(AfterRecovery.recovered("2.12.15"), gone);
         World counted = PlannedScenario.counting(start, LostSite.RICH);
-        assertThat(recommend(LostSite.RICH, AfterRecovery.look(counted))).isInstanceOf(Recommendation.Proposal.class);
+        assertThat(recommend(LostSite.RICH, AfterRecovery.observe(counted)))
+                .isInstanceOf(Recommendation.Proposal.class);
         walk(counted, LostSite.RICH, List.of(), "recover");
         assertThat(String.join("\n", problems)).isEmpty();
     }
@@ -108,9 +109,9 @@ class RecommendationConvergenceTest {
         var meta = new Meta(
                 peers,
                 peers.size(),
-                world.meta().informed(),
-                world.meta().rescue(),
-                world.meta().rescued(),
+                world.meta().peersWithLog(),
+                world.meta().loweredQuorums(),
+                world.meta().wasRescued(),
                 world.meta().leader());
         var removed = new TreeSet<>(world.removed());
         removed.removeAll(peers);
@@ -133,11 +134,11 @@ class RecommendationConvergenceTest {
     void everyRefusalOfAnOddSnapshotHasARemedy() {
         for (long seed = 1; seed <= 1500; seed++) {
             ClusterSnapshot odd = OddSnapshotsTest.odd(seed);
-            if (Contradiction.in(odd).isEmpty()
+            if (SnapshotConsistency.findContradiction(odd).isEmpty()
                     && recommend(LostSite.RICH, odd) instanceof PlanResult.Refused refused) {
                 for (Refusal r : refused.reasons()) {
-                    if (r.wayOut().isEmpty()) {
-                        problems.add("seed " + seed + ": " + r.sentence());
+                    if (r.remedy().isEmpty()) {
+                        problems.add("seed " + seed + ": " + r.problem());
                     }
                 }
             }
@@ -152,7 +153,7 @@ class RecommendationConvergenceTest {
         copy.origins.add(new StreamState.Origin("foo", 0, Duration.ofSeconds(153), null));
         var world = io.stretchc.cluster.status.World.healthy().with("copy", copy);
 
-        assertThat(recommend(LostSite.RICH, world.look()))
+        assertThat(recommend(LostSite.RICH, world.snapshot()))
                 .isInstanceOfSatisfying(
                         Recommendation.Proposal.class,
                         proposal -> assertThat(LostSite.ids(proposal.plan())).contains("resume-APP-foo"));
@@ -164,7 +165,7 @@ class RecommendationConvergenceTest {
         var world = io.stretchc.cluster.status.World.healthy()
                 .with("short", new io.stretchc.cluster.status.World.Stream("emea_1", "us_1"));
 
-        assertThat(recommend(LostSite.RICH, world.look()))
+        assertThat(recommend(LostSite.RICH, world.snapshot()))
                 .isInstanceOfSatisfying(
                         Recommendation.Proposal.class,
                         proposal -> assertThat(LostSite.ids(proposal.plan()))
@@ -180,7 +181,7 @@ class RecommendationConvergenceTest {
                 .joined("emea_9")
                 .killed("us_1", "us_2", "us_3");
 
-        assertThat(recommend(LostSite.RICH, world.look()))
+        assertThat(recommend(LostSite.RICH, world.snapshot()))
                 .isInstanceOfSatisfying(
                         Recommendation.LossQuestion.class,
                         question -> assertThat(question.ifLost()).isInstanceOf(PlanResult.Planned.class));
@@ -196,9 +197,9 @@ class RecommendationConvergenceTest {
         }
         var path = new ArrayList<>(before);
         path.add(world);
-        Recommendation recommendation = recommend(topology, AfterRecovery.look(world));
+        Recommendation recommendation = recommend(topology, AfterRecovery.observe(world));
         if (recommendation instanceof PlanResult.Refused) {
-            recommendation = recommend(topology, AfterRecovery.later(world));
+            recommendation = recommend(topology, AfterRecovery.observeLater(world));
         }
         if (recommendation instanceof Recommendation.Proposal proposal) {
             applyAndContinue(world, proposal.plan(), topology, path, route);
@@ -216,7 +217,7 @@ class RecommendationConvergenceTest {
         } else if (recommendation instanceof PlanResult.Refused refused && !needsOperator(refused)) {
             problems.add("refused: " + route + "\n    "
                     + refused.reasons().stream()
-                            .map(r -> r.reason() + " " + r.sentence() + " " + r.wayOut())
+                            .map(r -> r.reason() + " " + r.problem() + " " + r.remedy())
                             .collect(Collectors.joining("\n    ")));
         }
     }
@@ -253,12 +254,12 @@ class RecommendationConvergenceTest {
     /** Returns whether the operator must edit the topology or wait, which this test cannot do. */
     private static boolean needsOperator(PlanResult.Refused refused) {
         return refused.reasons().stream()
-                .allMatch(r -> r.wayOut().startsWith("Declare what runs")
-                        || r.wayOut().startsWith("Look again in 20 s")
-                        || r.wayOut().contains("apply that plan again")
-                        || r.wayOut().contains("Write this into the topology")
-                        || r.wayOut().startsWith("Wait until")
-                        || r.wayOut().startsWith("Plan again when it is whole"));
+                .allMatch(r -> r.remedy().startsWith("Declare what runs")
+                        || r.remedy().startsWith("Look again in 20 s")
+                        || r.remedy().contains("apply that plan again")
+                        || r.remedy().contains("Write this into the topology")
+                        || r.remedy().startsWith("Wait until")
+                        || r.remedy().startsWith("Plan again when it is whole"));
     }
 
     /** Resets the process ids, so that the next plan can restart servers: a start always gives the same new id. */
@@ -290,12 +291,14 @@ class RecommendationConvergenceTest {
     private static ResolvedTopology about(ResolvedTopology topology, Plan plan) {
         return plan.scenario().site() == null
                 ? topology
-                : FailureScope.withUndeclared(topology, plan.scenario().site());
+                : FailureScope.regroup(topology, plan.scenario().site());
     }
 
     private void applyAndContinue(World world, Plan plan, ResolvedTopology topology, List<World> path, String route) {
         List<String> violations =
-                Simulator.prove(World.of(AfterRecovery.look(world), about(topology, plan)), plan).violations().stream()
+                Simulator.prove(World.of(AfterRecovery.observe(world), about(topology, plan)), plan)
+                        .violations()
+                        .stream()
                         .map(v -> v.toString())
                         .toList();
         if (!violations.isEmpty()) {

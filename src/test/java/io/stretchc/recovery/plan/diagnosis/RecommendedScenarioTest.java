@@ -16,7 +16,7 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,7 +31,7 @@ class RecommendedScenarioTest {
     }
 
     private static String recommend(ResolvedTopology topology, World world) {
-        var input = new PlanInput(topology, LostSite.SOURCE, world.look(), "sha256:s", null);
+        var input = new PlanInput(topology, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         Recommendation recommendation = new ScenarioSelector(
                         input, Planner::plan, () -> Planner.plan(input, LostSite.change(List.of(), List.of())))
                 .decide()
@@ -108,9 +108,9 @@ class RecommendedScenarioTest {
                 .with("foo", new World.Stream("emea_1", "us_1.1", "us_2.1"))
                 .killed(US)
                 .leaderless()
-                .counting(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
+                .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
         List.of("emea_1", "emea_2", "emea_3").forEach(n -> world.server(n).version = "2.12.15");
-        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, world.look(), "sha256:s", null);
+        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         var selector = new ScenarioSelector(
                 input,
                 (in, scenario) -> new PlanResult.Refused(
@@ -123,22 +123,22 @@ class RecommendedScenarioTest {
                         refused -> assertThat(refused.reasons())
                                 .singleElement()
                                 .satisfies(
-                                        r -> assertThat(r.wayOut()).contains("`{ name: us_1, generation: 1, ... }`")));
+                                        r -> assertThat(r.remedy()).contains("`{ name: us_1, generation: 1, ... }`")));
     }
 
     @Test
     void aPartitionOrAnUnclearLeaderIsRefused() {
-        World cut = World.healthy().cutOff(US).leaderless();
+        World cut = World.healthy().partitioned(US).leaderless();
         assertThat(recommend(cut)).isEqualTo("MEMBERS_UNCLEAR");
         assertThat(LostSite.result(cut, World.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null))
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons())
                                 .singleElement()
-                                .satisfies(r -> assertThat(r.sentence() + r.wayOut())
+                                .satisfies(r -> assertThat(r.problem() + r.remedy())
                                         .contains("`us_3` are not lost", "do not force a quorum")));
         assertThat(recommend(World.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT");
-        assertThat(recommend(World.healthy().mute("emea_1").claimedBy("emea_2")))
+        assertThat(recommend(World.healthy().withoutJszReply("emea_1").claimedBy("emea_2")))
                 .isEqualTo("MEMBERS_UNCLEAR");
         assertThat(recommend(World.healthy().leaderless())).isEqualTo("NO_LEADER");
     }
@@ -159,16 +159,16 @@ class RecommendedScenarioTest {
         World world = World.healthy();
         world.stream("foo").leader = null;
 
-        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:s", null);
+        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         for (Scenario moving : List.of(new Scenario.Home(), LostSite.change(List.of(), List.of()))) {
             assertThat(Planner.plan(input, moving))
                     .isInstanceOfSatisfying(
                             PlanResult.Refused.class,
                             refused -> assertThat(refused.reasons())
                                     .singleElement()
-                                    .satisfies(r -> assertThat(r.sentence())
+                                    .satisfies(r -> assertThat(r.problem())
                                             .isEqualTo("The stream `foo` of `APP` has no leader."))
-                                    .satisfies(r -> assertThat(r.wayOut())
+                                    .satisfies(r -> assertThat(r.remedy())
                                             .containsSubsequence("look again then", "stretchc explain IV204")));
         }
 
@@ -191,13 +191,13 @@ class RecommendedScenarioTest {
         World away = World.healthy()
                 .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
-                .counting(3, "emea_1", "emea_2", "emea_3");
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
         assertThat(recommend(away)).startsWith("restore ");
 
         away.server("emea_1").settings = "{\"cluster\":{\"routes\":[\"nats://127.0.0.1:4249\"]}}";
         assertThat(recommend(away)).as("no server has heard of the site").isEqualTo("converge");
         away.server("emea_2").settings = World.TOPOLOGY.backbone().servers().stream()
-                .map(s -> "\"nats://" + s.route() + '"')
+                .map(s -> "\"nats://" + s.routeAddress() + '"')
                 .collect(Collectors.joining(",", "{\"cluster\":{\"routes\":[", "]}}"));
         assertThat(recommend(away)).as("a server has routes to the site").startsWith("restore ");
     }
@@ -207,7 +207,7 @@ class RecommendedScenarioTest {
     void aNonPeerIsReadmittedUnlessItJustStarted() {
         World world = World.healthy()
                 .with("foo", new World.Stream("emea_1", "us_1", "us_2"))
-                .counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+                .withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         assertThat(recommend(world)).startsWith("readmit us_3");
 
         world.server("us_3").links = new Links("2026-01-01T00:00:30Z", List.of(), List.of(), null, null, 0, List.of());
@@ -224,10 +224,10 @@ class RecommendedScenarioTest {
         World world = World.healthy()
                 .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
-                .counting(4, "emea_1", "emea_2", "emea_3", "us_1")
+                .withMetaMembers(4, "emea_1", "emea_2", "emea_3", "us_1")
                 .started("us_1");
         world.server("us_1").tags =
-                topology.backbone().reserves(Role.STAND_IN).get(0).tags();
+                topology.backbone().standbys(Role.STAND_IN).get(0).tags();
 
         assertThat(recommend(topology, world)).startsWith("restore ");
 
@@ -237,7 +237,7 @@ class RecommendedScenarioTest {
 
     @Test
     void aRemovedServerIsReadmittedButADisabledPeerIsRefused() {
-        World out = World.healthy().counting(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        World out = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         assertThat(recommend(out)).isEqualTo("readmit us_3");
         out.server("us_3").jetstream = JetStream.DISABLED;
         assertThat(recommend(out)).isEqualTo("readmit us_3");
@@ -255,9 +255,9 @@ class RecommendedScenarioTest {
         assertThat(recommend(World.healthy().killed("us_2").joined("us_2.1"))).isEqualTo("replace us_2");
         assertThat(recommend(World.healthy()
                         .started("us_2.1")
-                        .counting(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2.1", "us_3")))
+                        .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2.1", "us_3")))
                 .isEqualTo("TECHNIQUE");
-        assertThat(recommend(SilentServer.TOPOLOGY, World.healthy().killed("us_2")))
+        assertThat(recommend(UnreachableServerFixtures.TOPOLOGY, World.healthy().killed("us_2")))
                 .isEqualTo("fallback");
     }
 

@@ -6,7 +6,7 @@ import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.Main;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.Contradiction;
+import io.stretchc.cluster.snapshot.SnapshotConsistency;
 import io.stretchc.drill.codec.CommandOutput;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.OddSnapshotsTest;
@@ -35,7 +35,7 @@ final class StatusAndPlanTest {
         int plans = 0;
         for (long seed = 1; seed <= 60; seed++) {
             ClusterSnapshot odd = OddSnapshotsTest.odd(seed);
-            if (Contradiction.in(odd).isPresent()) {
+            if (SnapshotConsistency.findContradiction(odd).isPresent()) {
                 continue; // it is not read
             }
             Path snapshot = home.resolve(seed + ".json");

@@ -15,12 +15,12 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.simulate.Projection;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.NaturalQuorum;
-import io.stretchc.recovery.steps.ServerCondition.Answering;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
@@ -63,8 +63,8 @@ class FailbackPlanTest {
         lost.killed("emea_1", "us_1", "us_2").leaderless();
         Scenario bridge = new Scenario.Bridge(LostSite.SCATTERED);
         Plan away = LostSite.planned(LostSite.result(lost, LostSite.APART, bridge, null));
-        World bridged = AfterRecovery.after(World.of(lost.look(), LostSite.APART), away);
-        var input = new PlanInput(LostSite.APART, LostSite.SOURCE, AfterRecovery.look(bridged), "sha256:s", null);
+        World bridged = AfterRecovery.after(World.of(lost.snapshot(), LostSite.APART), away);
+        var input = new PlanInput(LostSite.APART, LostSite.SOURCE, AfterRecovery.observe(bridged), "sha256:s", null);
 
         Plan back = LostSite.planned(Planner.plan(input, new Scenario.Return(LostSite.SCATTERED)));
 
@@ -78,7 +78,7 @@ class FailbackPlanTest {
     void returnStartsRemainingServersIfOneAlreadyRuns() {
         var lost = io.stretchc.cluster.status.World.healthy().killed("us_1");
         var away = new Scenario.Return(new SiteName("us_1,us_3"));
-        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, lost.look(), "sha256:s", null).about(away.site());
+        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, lost.snapshot(), "sha256:s", null).about(away.site());
 
         Plan back = LostSite.planned(Planner.plan(input, away));
 
@@ -102,14 +102,14 @@ class FailbackPlanTest {
 
         world.killed("us_3");
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, RESTORE, null)))
-                .anySatisfy(r -> assertThat(r.sentence()).contains("was not given up"))
-                .noneSatisfy(r -> assertThat(r.wayOut()).startsWith("Stop it"));
+                .anySatisfy(r -> assertThat(r.problem()).contains("was not given up"))
+                .noneSatisfy(r -> assertThat(r.remedy()).startsWith("Stop it"));
     }
 
     /** No reachable server knows the stream's number of replicas, so a wait for them would never end. */
     @Test
     void returnDoesNotWaitForStreamWithoutConfiguration() {
-        ClusterSnapshot seen = Projection.of(AfterRecovery.bridged("2.10.27"), "STRETCH");
+        ClusterSnapshot seen = SnapshotProjection.of(AfterRecovery.bridged("2.10.27"), "STRETCH");
         Plan plan = LostSite.planned(
                 Planner.plan(new PlanInput(LostSite.RICH, LostSite.SOURCE, seen, "sha256:s", null), RETURN));
 
@@ -154,7 +154,8 @@ class FailbackPlanTest {
         Step start = step(AfterRecovery.restore("2.10.27"), "start-us_1.1");
 
         assertThat(start.action()).isEqualTo(new StartServer(new ServerName("us_1.1"), Role.REPLACEMENT, US, true));
-        assertThat(start.after()).containsExactly(new Answering(names("us_1.1")), new MetaCurrent(names("us_1.1")));
+        assertThat(start.after())
+                .containsExactly(new JetStreamEnabled(names("us_1.1")), new MetaCurrent(names("us_1.1")));
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.AfterRecovery;
-import io.stretchc.recovery.plan.Former;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -19,11 +18,12 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
-import io.stretchc.recovery.steps.MetaCondition.MajorityWithout;
+import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
 import io.stretchc.recovery.steps.ServerCondition.Restarted;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
@@ -51,7 +51,7 @@ class ReadmitTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
     void followerRestartsAndLeadsBeforeServerStartsEmpty(String version) {
-        Plan plan = Former.readmit(version);
+        Plan plan = StalePeerFixtures.readmit(version);
 
         assertThat(LostSite.ids(plan))
                 .containsExactly(
@@ -65,21 +65,21 @@ class ReadmitTest {
                         "lead-meta",
                         "verify");
         assertThat(plan.pointOfNoReturn()).isEqualTo(new StepId("start-us_1"));
-        proved(plan, Former.removed(version, "us_1"));
+        proved(plan, StalePeerFixtures.removed(version, "us_1"));
     }
 
     @Test
     void restartIsConfirmedByNewProcessId() {
-        Step restart = Former.readmit("2.10.27").steps().get(1);
+        Step restart = StalePeerFixtures.readmit("2.10.27").steps().get(1);
 
         assertThat(restart.after()).contains(new Restarted(new ServerName("emea_2"), "Nemea_2"));
-        assertThat(restart.before()).contains(new MajorityWithout(new ServerName("emea_2")));
+        assertThat(restart.before()).contains(new QuorumWithout(new ServerName("emea_2")));
     }
 
     @Test
     void readmissionKeepsStoresOnRequest() {
-        Plan plan = LostSite.planned(
-                LostSite.result(Former.removed("2.15.1", "us_1"), LostSite.RICH, readmit(true, "us_1"), null));
+        Plan plan = LostSite.planned(LostSite.result(
+                StalePeerFixtures.removed("2.15.1", "us_1"), LostSite.RICH, readmit(true, "us_1"), null));
 
         assertThat(plan.steps())
                 .extracting(Step::action)
@@ -89,7 +89,7 @@ class ReadmitTest {
 
     @Test
     void runningRefusedServerIsStoppedAndStartedAgain() {
-        World world = Former.removed("2.12.15", "us_1").started("us_1");
+        World world = StalePeerFixtures.removed("2.12.15", "us_1").started("us_1");
         world.server("us_1").version = "2.12.15";
         world.server("us_1").tags = World.healthy().server("us_1").tags;
         world.server("us_1").jetstream = ServerState.JetStream.DISABLED;
@@ -110,8 +110,8 @@ class ReadmitTest {
                 .singleElement()
                 .satisfies(r -> {
                     assertThat(r.reason()).isEqualTo(Refusal.Reason.SWITCHED_OFF);
-                    assertThat(r.sentence()).startsWith("The meta group counts `us_2`, but JetStream is off");
-                    assertThat(r.wayOut()).contains("make room, and restart it with its store");
+                    assertThat(r.problem()).startsWith("The meta group counts `us_2`, but JetStream is off");
+                    assertThat(r.remedy()).contains("make room, and restart it with its store");
                 });
     }
 
@@ -129,7 +129,7 @@ class ReadmitTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
     void severalServersAreReadmittedWithOneRestart(String version) {
-        World world = Former.removed(version, "us_2", "us_3");
+        World world = StalePeerFixtures.removed(version, "us_2", "us_3");
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_3", "us_2"), null));
 
         assertThat(LostSite.ids(plan))
@@ -146,7 +146,7 @@ class ReadmitTest {
         Plan plan = LostSite.planned(AfterRecovery.result(world, scenario));
 
         assertThat(LostSite.ids(plan)).contains("start-us_1", "start-us_2", "start-us_3", "move-APP-foo", "verify");
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.look(world), LostSite.RICH));
+        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     @ParameterizedTest
@@ -158,7 +158,7 @@ class ReadmitTest {
         assertThat(LostSite.ids(plan))
                 .containsSubsequence("stop-us_1", "start-us_1", "stop-us_2", "start-us_2", "stop-us_3", "start-us_3")
                 .noneMatch(id -> id.startsWith("remove-") || id.startsWith("restart-"));
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.look(world), LostSite.RICH));
+        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     /** As after a lost server that returned, and was stopped again. */
@@ -172,7 +172,7 @@ class ReadmitTest {
         assertThat(LostSite.ids(plan))
                 .containsSubsequence("start-us_3", "stop-us_1", "start-us_1", "stop-us_2", "start-us_2")
                 .doesNotContain("stop-us_3");
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.look(world), LostSite.RICH));
+        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     /**
@@ -190,7 +190,7 @@ class ReadmitTest {
                 .containsSubsequence("move-APP-r1em", "await-APP-r1em", "stop-us_1", "start-us_3", "move-APP-r1em~2")
                 .containsSubsequence("stop-us_1", "await-APP-usr3", "stop-us_2", "await-APP-usr3~2", "stop-us_3");
         assertThat(plan.steps()).noneMatch(s -> s.reason().isEmpty());
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.look(world), LostSite.RICH));
+        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     /** A plan can say that a stream needs no tags any more, also by hand and in its file. */
@@ -205,10 +205,10 @@ class ReadmitTest {
                         anywhere,
                         1,
                         List.of(),
-                        new TreeMap<>(Map.of(new ServerName("us_2"), new StreamGroup.Copy(50))),
+                        new TreeMap<>(Map.of(new ServerName("us_2"), new StreamGroup.Replica(50))),
                         new ServerName("us_2"),
                         false,
-                        StreamGroup.Change.NONE));
+                        StreamGroup.PeerChange.NONE));
         Plan plan = LostSite.planned(AfterRecovery.result(with(recovered, streams), new Scenario.Restore(US, true)));
 
         assertThat(plan.steps()).extracting(Step::action).contains(new MoveStream(anywhere, List.of()));
@@ -222,8 +222,8 @@ class ReadmitTest {
     private static io.stretchc.recovery.simulate.World written(
             io.stretchc.recovery.simulate.World world, String name, String... servers) {
         var streams = new TreeMap<>(world.streams());
-        var copies = new TreeMap<ServerName, StreamGroup.Copy>();
-        Arrays.stream(servers).forEach(s -> copies.put(new ServerName(s), new StreamGroup.Copy(50)));
+        var copies = new TreeMap<ServerName, StreamGroup.Replica>();
+        Arrays.stream(servers).forEach(s -> copies.put(new ServerName(s), new StreamGroup.Replica(50)));
         streams.computeIfPresent(
                 new StreamId("APP", name),
                 (id, old) -> new StreamGroup(
@@ -233,7 +233,7 @@ class ReadmitTest {
                         copies,
                         new ServerName(servers[0]),
                         false,
-                        StreamGroup.Change.NONE));
+                        StreamGroup.PeerChange.NONE));
         return with(world, streams);
     }
 
@@ -258,7 +258,7 @@ class ReadmitTest {
         io.stretchc.recovery.simulate.World world =
                 PlannedScenario.counting(AfterRecovery.after(lost.start(), lost.plan()), LostSite.APART);
         Plan plan = LostSite.planned(Planner.plan(
-                new PlanInput(LostSite.APART, LostSite.SOURCE, AfterRecovery.look(world), "sha256:s", null),
+                new PlanInput(LostSite.APART, LostSite.SOURCE, AfterRecovery.observe(world), "sha256:s", null),
                 new Scenario.Restore(LostSite.SCATTERED, true)));
 
         assertThat(plan.steps())
@@ -280,7 +280,7 @@ class ReadmitTest {
 
     @Test
     void currentMemberIsUntouchedWhenAnotherIsReadmitted() {
-        World world = Former.removed("2.15.1", "us_1");
+        World world = StalePeerFixtures.removed("2.15.1", "us_1");
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2"), null));
 
         assertThat(LostSite.ids(plan)).contains("start-us_1").doesNotContain("stop-us_2", "start-us_2", "restart-us_2");
@@ -302,13 +302,13 @@ class ReadmitTest {
     @Test
     void readmissionIsRefusedWhenItsPreconditionsFail() {
         refused(World.healthy(), Reason.UNKNOWN_SERVER, "nobody");
-        refused(Former.removed("2.10.27", "us_1").leaderless(), Reason.NO_LEADER, "us_1");
+        refused(StalePeerFixtures.removed("2.10.27", "us_1").leaderless(), Reason.NO_LEADER, "us_1");
         refused(World.healthy().killed("us_3"), Reason.NOT_BACK, "us_3");
-        World wanting = Former.removed("2.10.27", "us_1").killed("us_3");
+        World wanting = StalePeerFixtures.removed("2.10.27", "us_1").killed("us_3");
         refused(wanting, Reason.SURVIVORS_MISSING, "us_1");
         World standIn = World.healthy().killed("us_1").started("us_1");
         standIn.server("us_1").tags =
-                LostSite.RICH.backbone().reserves(Role.STAND_IN).get(0).tags();
+                LostSite.RICH.backbone().standbys(Role.STAND_IN).get(0).tags();
         refused(standIn, Reason.TECHNIQUE, "us_1");
     }
 
@@ -317,7 +317,7 @@ class ReadmitTest {
     void noFollowerRestartsIfThatCostsQuorum() {
         assertThat(LostSite.refused(withoutARestart("2.10.27")))
                 .anyMatch(r ->
-                        r.reason() == Reason.SURVIVORS_MISSING && r.sentence().contains("needed for the majority"));
+                        r.reason() == Reason.SURVIVORS_MISSING && r.problem().contains("needed for the majority"));
 
         Plan patient = LostSite.planned(withoutARestart("2.15.1"));
         assertThat(LostSite.ids(patient))
@@ -329,7 +329,7 @@ class ReadmitTest {
     /** A stream of two replicas stops for some seconds, whichever of its servers is restarted. */
     @Test
     void twoReplicaStreamIsInterruptedByRestart() {
-        World world = Former.removed("2.10.27", "us_1", "us_2", "us_3");
+        World world = StalePeerFixtures.removed("2.10.27", "us_1", "us_2", "us_3");
         world.stream("foo").members = new java.util.ArrayList<>(List.of("emea_1", "emea_2"));
         world.stream("foo").messages.put("emea_2", 5L);
         var other = new World.Stream("emea_1", "emea_3");
@@ -346,7 +346,7 @@ class ReadmitTest {
     }
 
     private static PlanResult withoutARestart(String version) {
-        World world = Former.removed(version, "us_1", "us_2", "us_3");
+        World world = StalePeerFixtures.removed(version, "us_1", "us_2", "us_3");
         world.stream("foo").members = new java.util.ArrayList<>(List.of("emea_1", "emea_2", "us_1"));
         world.stream("foo").messages.put("emea_2", 5L);
         var other = new World.Stream("emea_1", "emea_3", "us_1");
@@ -366,7 +366,7 @@ class ReadmitTest {
     }
 
     private static void proved(Plan plan, World world) {
-        prove(plan, io.stretchc.recovery.simulate.World.of(world.look(), LostSite.RICH));
+        prove(plan, io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH));
     }
 
     private static void prove(Plan plan, io.stretchc.recovery.simulate.World start) {

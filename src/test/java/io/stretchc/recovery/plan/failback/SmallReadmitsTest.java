@@ -16,7 +16,7 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.SmallClusters;
-import io.stretchc.recovery.simulate.Effects;
+import io.stretchc.recovery.simulate.ActionEffects;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -85,8 +85,8 @@ class SmallReadmitsTest {
         World world = start;
         for (ServerName server : out) {
             for (Action action : List.of(new StopServer(server, Role.SERVER), new RemovePeer(server))) {
-                Outcome outcome = Effects.of(action, world);
-                if (!outcome.fine()) {
+                Outcome outcome = ActionEffects.apply(action, world);
+                if (!outcome.isSuccess()) {
                     return Optional.empty();
                 }
                 world = outcome.world();
@@ -94,14 +94,14 @@ class SmallReadmitsTest {
         }
         for (StreamGroup s : start.streams().values()) {
             var await = new AwaitStream(new StreamId(s.id().account(), s.id().name()), s.replicas(), 0);
-            Outcome outcome = Effects.of(await, world);
-            world = outcome.fine() ? outcome.world() : world;
+            Outcome outcome = ActionEffects.apply(await, world);
+            world = outcome.isSuccess() ? outcome.world() : world;
         }
         return Optional.of(world);
     }
 
     private void back(World world, ResolvedTopology topology, List<ServerName> out) {
-        ClusterSnapshot seen = AfterRecovery.look(world);
+        ClusterSnapshot seen = AfterRecovery.observe(world);
         var scenario = new Scenario.Readmit(out, false);
         PlanResult result = planned(seen, topology, scenario);
         if (result instanceof PlanResult.Refused refused) {
@@ -125,7 +125,7 @@ class SmallReadmitsTest {
         var proof = Simulator.prove(World.of(seen, topology), plan);
         for (Violation v : proof.violations()) {
             broken.putIfAbsent(
-                    v.law() + " " + v.sentence().replaceAll("[a-c]_x?[0-9]", "S"),
+                    v.rule() + " " + v.sentence().replaceAll("[a-c]_x?[0-9]", "S"),
                     "without " + out + ": " + v + " in " + LostSite.ids(plan));
         }
     }

@@ -42,12 +42,12 @@ class DerivedStandbysTest {
     void failoverStartsDerivedStandbysAndNamesTheirAddresses(String version, String lost, String started) {
         var site = new SiteName(lost);
         World world = running(version).killed("n1", "n2", "n3").leaderless();
-        var input = new PlanInput(TOPOLOGY, LostSite.SOURCE, world.look(), "sha256:0", null);
+        var input = new PlanInput(TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:0", null);
 
         Plan plan = LostSite.planned(Planner.plan(input.about(site), new Scenario.Recover(site)));
 
         assertThat(plan.steps().stream()
-                        .flatMap(step -> Stream.ofNullable(step.action().starts())))
+                        .flatMap(step -> Stream.ofNullable(step.action().startedServer())))
                 .map(String::valueOf)
                 .containsExactly(started.split(" "));
         assertThat(plan.warnings()).anySatisfy(w -> assertThat(w).contains("does not declare", "at h6:4223"));
@@ -74,7 +74,7 @@ class DerivedStandbysTest {
         world.server("n2").tags = List.of("unique:n2", "!jetstream");
 
         List<ServerModel> standbys =
-                RunningStandbys.addTo(TOPOLOGY, world.look()).backbone().reserves();
+                RunningStandbys.addTo(TOPOLOGY, world.snapshot()).backbone().standbys();
 
         assertThat(ServerModel.names(standbys)).map(String::valueOf).containsExactly("n1");
     }

@@ -12,7 +12,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -37,7 +37,7 @@ class FallbackPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.15", "2.15.1"})
     void thirdReplicaComesFromFirstFallback(String version) {
-        Plan plan = SilentServer.fallback(version);
+        Plan plan = UnreachableServerFixtures.fallback(version);
 
         assertThat(LostSite.ids(plan))
                 .containsExactly("census", "retag-us_3", "remap-APP-foo", "await-APP-foo", "verify");
@@ -47,22 +47,23 @@ class FallbackPlanTest {
                 .contains("2 of 3 replicas are alive", "`us_3`, of the fallback `us`, which is lent its tags");
         assertThat(plan.pointOfNoReturn()).isNull();
         assertThat(plan.warnings()).anyMatch(w -> w.contains("`us_3` (`ha:1`)"));
-        proven(SilentServer.world(version, "us_2"), plan);
+        proven(UnreachableServerFixtures.world(version, "us_2"), plan);
     }
 
     @Test
     void fallbackNeverPutsAllReplicasInOneSite() {
-        Plan plan = LostSite.planned(SilentServer.result(SilentServer.world("2.10.27", "emea_1"), FALLBACK));
+        Plan plan = LostSite.planned(
+                UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "emea_1"), FALLBACK));
 
         assertThat(LostSite.ids(plan)).contains("retag-emea_2").doesNotContain("retag-us_3");
     }
 
     @Test
     void streamWaitsIfNoServerCanGetTemporaryTag() {
-        var topology = Topologies.resolve(SilentServer.text("[us]"));
-        World world = SilentServer.world("2.10.27", "emea_1");
+        var topology = Topologies.resolve(UnreachableServerFixtures.text("[us]"));
+        World world = UnreachableServerFixtures.world("2.10.27", "emea_1");
 
-        PlanResult result = SilentServer.result(world, topology, FALLBACK);
+        PlanResult result = UnreachableServerFixtures.result(world, topology, FALLBACK);
 
         assertThat(result)
                 .isInstanceOfSatisfying(
@@ -74,7 +75,8 @@ class FallbackPlanTest {
 
     @Test
     void fallbackLeavesStreamWithoutQuorumAlone() {
-        PlanResult result = SilentServer.result(SilentServer.world("2.10.27", "us_1", "us_2"), FALLBACK);
+        PlanResult result =
+                UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_1", "us_2"), FALLBACK);
 
         assertThat(result)
                 .isInstanceOfSatisfying(
@@ -83,7 +85,8 @@ class FallbackPlanTest {
 
     @Test
     void fallbackIsRefusedIfEntireSiteIsDown() {
-        PlanResult result = SilentServer.result(SilentServer.world("2.10.27", "us_1", "us_2", "us_3"), FALLBACK);
+        PlanResult result = UnreachableServerFixtures.result(
+                UnreachableServerFixtures.world("2.10.27", "us_1", "us_2", "us_3"), FALLBACK);
 
         assertThat(LostSite.refused(result)).anyMatch(r -> r.reason() == Refusal.Reason.WHOLE_SITE);
     }
@@ -108,7 +111,12 @@ class FallbackPlanTest {
                 nodes,
                 world.reserves(),
                 new io.stretchc.recovery.simulate.Meta(
-                        peers, peers.size(), meta.informed(), meta.rescue(), meta.rescued(), meta.leader()),
+                        peers,
+                        peers.size(),
+                        meta.peersWithLog(),
+                        meta.loweredQuorums(),
+                        meta.wasRescued(),
+                        meta.leader()),
                 world.streams(),
                 new java.util.TreeSet<>(),
                 world.attested(),
@@ -118,22 +126,23 @@ class FallbackPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
     void fallbackIsRefusedForServerRemovedWhileRunning(String version) {
-        PlanResult result = SilentServer.result(switchedOff(SilentServer.world(version), "us_2"), FALLBACK);
+        PlanResult result = UnreachableServerFixtures.result(
+                switchedOff(UnreachableServerFixtures.world(version), "us_2"), FALLBACK);
 
         assertThat(result)
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         r -> assertThat(r.reasons()).anySatisfy(one -> {
-                            assertThat(one.sentence()).contains("`us_2` answers with its JetStream off");
-                            assertThat(one.wayOut()).contains("stretchc plan readmit us_2");
+                            assertThat(one.problem()).contains("`us_2` answers with its JetStream off");
+                            assertThat(one.remedy()).contains("stretchc plan readmit us_2");
                         }));
     }
 
     @Test
     void removedServerElsewhereDoesNotBlockUndo() {
-        World world = switchedOff(SilentServer.back("2.10.27"), "emea_3");
+        World world = switchedOff(UnreachableServerFixtures.back("2.10.27"), "emea_3");
 
-        Plan plan = LostSite.planned(SilentServer.result(world, UNDO));
+        Plan plan = LostSite.planned(UnreachableServerFixtures.result(world, UNDO));
 
         assertThat(LostSite.ids(plan)).contains("remap-APP-foo", "retag-us_3");
         proven(world, plan);
@@ -143,24 +152,25 @@ class FallbackPlanTest {
     void fallbackOfUnknownStreamIsRefused() {
         var nosuch = new Scenario.Fallback(List.of(new StreamId("APP", "nosuch")), false);
 
-        assertThat(LostSite.refused(SilentServer.result(SilentServer.world("2.10.27", "us_2"), nosuch)))
+        assertThat(LostSite.refused(
+                        UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_2"), nosuch)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.sentence()).contains("no stream `nosuch` of the account `APP`"));
+                .satisfies(r -> assertThat(r.problem()).contains("no stream `nosuch` of the account `APP`"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
     void undoRemovesTemporaryTagFirstAndChangesOnePeerAtATime(String version) {
-        Plan plan = SilentServer.undo(version);
+        Plan plan = UnreachableServerFixtures.undo(version);
 
         assertThat(LostSite.ids(plan))
                 .containsExactly("census", "retag-us_3", "remap-APP-foo", "await-APP-foo", "lead-APP-foo", "verify");
-        World end = AfterRecovery.after(SilentServer.back(version), plan);
-        World began = SilentServer.revived(SilentServer.world(version, "us_2"), "us_2");
+        World end = AfterRecovery.after(UnreachableServerFixtures.back(version), plan);
+        World began = UnreachableServerFixtures.revived(UnreachableServerFixtures.world(version, "us_2"), "us_2");
         assertThat(end.nodes()).isEqualTo(began.nodes());
         assertThat(members(end)).isEqualTo(members(began));
-        assertThat(SilentServer.result(end, UNDO)).isInstanceOf(PlanResult.NothingToDo.class);
-        proven(SilentServer.back(version), plan);
+        assertThat(UnreachableServerFixtures.result(end, UNDO)).isInstanceOf(PlanResult.NothingToDo.class);
+        proven(UnreachableServerFixtures.back(version), plan);
     }
 
     /** The home of an undeclared stream is unknown, and saying nothing would suggest that it is at home. */
@@ -206,7 +216,8 @@ class FallbackPlanTest {
                 .containsExactly(
                         new MoveStream(new StreamId("APP", "bar"), List.of("ha:1")),
                         new MoveStream(new StreamId("APP", "bar"), List.of()));
-        assertThat(Simulator.prove(World.of(world.look(), LostSite.RICH), plan).violations())
+        assertThat(Simulator.prove(World.of(world.snapshot(), LostSite.RICH), plan)
+                        .violations())
                 .isEmpty();
     }
 
@@ -219,27 +230,29 @@ class FallbackPlanTest {
         assertThat(LostSite.refused(LostSite.result(
                         world, LostSite.RICH, new Scenario.Replace(new ServerName("us_2"), null), null)))
                 .anySatisfy(r -> {
-                    assertThat(r.sentence()).contains("Another server with a replica of `foo` does not answer");
-                    assertThat(r.wayOut()).contains("plan fallback");
+                    assertThat(r.problem()).contains("Another server with a replica of `foo` does not answer");
+                    assertThat(r.remedy()).contains("plan fallback");
                 });
     }
 
     @Test
     void streamStaysOnFallbackWhileItsServerIsDown() {
-        World away = AfterRecovery.after(SilentServer.world("2.10.27", "us_2"), SilentServer.fallback("2.10.27"));
+        World away = AfterRecovery.after(
+                UnreachableServerFixtures.world("2.10.27", "us_2"), UnreachableServerFixtures.fallback("2.10.27"));
 
-        assertThat(LostSite.refused(SilentServer.result(away, UNDO)))
+        assertThat(LostSite.refused(UnreachableServerFixtures.result(away, UNDO)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.sentence()).contains("`foo`", "stays"));
+                .satisfies(r -> assertThat(r.problem()).contains("`foo`", "stays"));
     }
 
     @Test
     void homeNeverReportsSuccessWhileStreamStaysAway() {
-        World away = AfterRecovery.after(SilentServer.world("2.10.27", "us_2"), SilentServer.fallback("2.10.27"));
+        World away = AfterRecovery.after(
+                UnreachableServerFixtures.world("2.10.27", "us_2"), UnreachableServerFixtures.fallback("2.10.27"));
 
-        PlanResult result = SilentServer.result(away, new Scenario.Home());
+        PlanResult result = UnreachableServerFixtures.result(away, new Scenario.Home());
         PlanResult again = result instanceof PlanResult.Planned p
-                ? SilentServer.result(AfterRecovery.after(away, p.plan()), new Scenario.Home())
+                ? UnreachableServerFixtures.result(AfterRecovery.after(away, p.plan()), new Scenario.Home())
                 : result;
 
         assertThat(again)
@@ -251,10 +264,10 @@ class FallbackPlanTest {
 
     @Test
     void interruptedFallbackIsReplannedFromAnyStep() {
-        World world = SilentServer.world("2.10.27", "us_2");
-        for (Step step : SilentServer.fallback("2.10.27").steps()) {
+        World world = UnreachableServerFixtures.world("2.10.27", "us_2");
+        for (Step step : UnreachableServerFixtures.fallback("2.10.27").steps()) {
             world = AfterRecovery.after(world, step.action());
-            PlanResult rest = SilentServer.result(world, FALLBACK);
+            PlanResult rest = UnreachableServerFixtures.result(world, FALLBACK);
             World end = rest instanceof PlanResult.Planned p ? AfterRecovery.after(world, p.plan()) : world;
 
             assertThat(members(end)).as("after %s", step.id()).contains(new ServerName("us_3"));
@@ -264,7 +277,7 @@ class FallbackPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
     void replacementJoinsAndReplicatesBeforeDeadServerIsRemoved(String version) {
-        Plan plan = SilentServer.replace(version);
+        Plan plan = UnreachableServerFixtures.replace(version);
 
         assertThat(LostSite.ids(plan))
                 .containsExactly(
@@ -278,13 +291,14 @@ class FallbackPlanTest {
                         "verify");
         assertThat(plan.steps().get(1).action())
                 .isEqualTo(new StartServer(new ServerName("us_2.1"), Role.REPLACEMENT, new SiteName("us"), true));
-        proven(SilentServer.world(version, "us_2"), plan);
+        proven(UnreachableServerFixtures.world(version, "us_2"), plan);
     }
 
     @Test
     void runningServerReplacesDeadOneByInheritingItsTags() {
         var by = new Scenario.Replace(new ServerName("us_2"), new ServerName("us_3"));
-        Plan plan = LostSite.planned(SilentServer.result(SilentServer.world("2.10.27", "us_2"), by));
+        Plan plan = LostSite.planned(
+                UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_2"), by));
 
         assertThat(LostSite.ids(plan))
                 .containsExactly(
@@ -296,58 +310,61 @@ class FallbackPlanTest {
                         "remove-us_2",
                         "lead-APP-foo",
                         "verify");
-        proven(SilentServer.world("2.10.27", "us_2"), plan);
+        proven(UnreachableServerFixtures.world("2.10.27", "us_2"), plan);
     }
 
     @Test
     void replacingReachableServerIsRefused() {
         var scenario = new Scenario.Replace(new ServerName("us_1"), null);
 
-        assertThat(LostSite.refused(SilentServer.result(SilentServer.world("2.10.27", "us_2"), scenario)))
-                .anyMatch(r -> r.sentence().contains("`us_1` answers, so it is not gone"));
+        assertThat(LostSite.refused(
+                        UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_2"), scenario)))
+                .anyMatch(r -> r.problem().contains("`us_1` answers, so it is not gone"));
     }
 
     @Test
     void replacingUndeclaredServerIsRefused() {
-        assertThat(LostSite.refused(SilentServer.result(
-                        SilentServer.world("2.10.27", "us_2"), new Scenario.Replace(new ServerName("nosuch"), null))))
+        assertThat(LostSite.refused(UnreachableServerFixtures.result(
+                        UnreachableServerFixtures.world("2.10.27", "us_2"),
+                        new Scenario.Replace(new ServerName("nosuch"), null))))
                 .anyMatch(r -> r.reason() == Refusal.Reason.UNKNOWN_SERVER);
     }
 
     @Test
     void replacementIsRefusedIfStreamHasNoQuorum() {
-        assertThat(LostSite.refused(SilentServer.result(
-                        SilentServer.world("2.10.27", "us_1", "us_2"),
+        assertThat(LostSite.refused(UnreachableServerFixtures.result(
+                        UnreachableServerFixtures.world("2.10.27", "us_1", "us_2"),
                         new Scenario.Replace(new ServerName("us_2"), null))))
-                .anyMatch(r -> r.sentence().contains("The majority of `foo` does not answer"));
+                .anyMatch(r -> r.problem().contains("The majority of `foo` does not answer"));
     }
 
     @Test
     void finishedReplacementLeavesNothingToDo() {
-        World end = AfterRecovery.after(SilentServer.world("2.10.27", "us_2"), SilentServer.replace("2.10.27"));
+        World end = AfterRecovery.after(
+                UnreachableServerFixtures.world("2.10.27", "us_2"), UnreachableServerFixtures.replace("2.10.27"));
 
-        assertThat(SilentServer.result(end, new Scenario.Replace(new ServerName("us_2"), null)))
+        assertThat(UnreachableServerFixtures.result(end, new Scenario.Replace(new ServerName("us_2"), null)))
                 .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
     void homeAlsoMovesLeaders() {
-        assertThat(LostSite.ids(SilentServer.home("2.10.27")))
+        assertThat(LostSite.ids(UnreachableServerFixtures.home("2.10.27")))
                 .containsSubsequence("retag-us_3", "remap-APP-foo", "await-APP-foo", "lead-APP-foo", "lead-meta");
     }
 
     /** Under load, a replica can be one message behind in one snapshot and current in the next. */
     @Test
     void homeWaitsForLaggingReplicaAndBreaksNoSafetyRule() {
-        World back = SilentServer.back("2.10.27");
+        World back = UnreachableServerFixtures.back("2.10.27");
         var foo = Objects.requireNonNull(back.streams().get(new StreamId("APP", "foo")));
-        var copies = new java.util.TreeMap<>(foo.copies());
-        copies.put(new ServerName("us_3"), new StreamGroup.Copy(9));
+        var copies = new java.util.TreeMap<>(foo.peers());
+        copies.put(new ServerName("us_3"), new StreamGroup.Replica(9));
         var streams = new java.util.TreeMap<>(back.streams());
         streams.put(
                 foo.id(),
                 new StreamGroup(
-                        foo.id(), 3, foo.tags(), copies, new ServerName("us_3"), false, StreamGroup.Change.NONE));
+                        foo.id(), 3, foo.tags(), copies, new ServerName("us_3"), false, StreamGroup.PeerChange.NONE));
         var late = Worlds.world(
                 back.uniquePrefix(),
                 back.nodes(),
@@ -359,7 +376,7 @@ class FallbackPlanTest {
                 back.removed());
 
         for (Scenario scenario : List.of(UNDO, new Scenario.Home())) {
-            Plan plan = LostSite.planned(SilentServer.result(late, scenario));
+            Plan plan = LostSite.planned(UnreachableServerFixtures.result(late, scenario));
             assertThat(LostSite.ids(plan)).containsSubsequence("await-APP-foo", "remap-APP-foo", "await-APP-foo~2");
             proven(late, plan);
         }
@@ -367,12 +384,12 @@ class FallbackPlanTest {
 
     private static java.util.SortedSet<ServerName> members(World world) {
         return new java.util.TreeSet<>(Objects.requireNonNull(world.streams().get(new StreamId("APP", "foo")))
-                .copies()
+                .peers()
                 .keySet());
     }
 
     static void proven(World start, Plan plan) {
-        Proof proof = Simulator.prove(World.of(AfterRecovery.look(start), SilentServer.TOPOLOGY), plan);
+        Proof proof = Simulator.prove(World.of(AfterRecovery.observe(start), UnreachableServerFixtures.TOPOLOGY), plan);
         assertThat(proof.violations()).isEmpty();
     }
 }

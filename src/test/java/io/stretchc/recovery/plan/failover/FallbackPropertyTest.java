@@ -16,7 +16,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.Proof;
@@ -31,7 +31,7 @@ import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -86,7 +86,7 @@ class FallbackPropertyTest {
             World fallen = AfterRecovery.after(sample.world, p.plan());
             sample.unique(fallen);
             sample.noWorse(fallen);
-            World back = SilentServer.revived(fallen, sample.dead);
+            World back = UnreachableServerFixtures.revived(fallen, sample.dead);
             PlanResult undo = sample.result(back, new Scenario.Fallback(List.of(), true));
             if (undo instanceof PlanResult.Planned u) {
                 undone++;
@@ -120,7 +120,7 @@ class FallbackPropertyTest {
         assertThat(five.get(1).after()).contains(four);
         assertThat(five.get(2).before()).contains(four);
         assertThat(five.get(3).action()).isEqualTo(new AwaitStream(new StreamId("APP", "e"), 5, 0));
-        assertThat(five.get(3).after()).contains(new StreamWhole(new StreamId("APP", "e"), 5, 7));
+        assertThat(five.get(3).after()).contains(new StreamFullyReplicated(new StreamId("APP", "e"), 5, 7));
         return 1;
     }
 
@@ -216,7 +216,7 @@ class FallbackPropertyTest {
             var nodes = new TreeMap<ServerName, Node>();
             for (ServerModel m : topology.backbone().servers()) {
                 List<String> tags = m.tags().stream()
-                        .map(io.stretchc.language.topology.Tag::fold)
+                        .map(io.stretchc.language.topology.Tag::normalize)
                         .toList();
                 nodes.put(m.name(), new Node(m.name(), m.site(), version, tags, Role.SERVER, Node.State.UP));
             }
@@ -246,13 +246,13 @@ class FallbackPropertyTest {
                 return;
             }
             Collections.shuffle(some, random);
-            var copies = new TreeMap<ServerName, StreamGroup.Copy>();
-            some.subList(0, replicas).forEach(s -> copies.put(s, new StreamGroup.Copy(7)));
+            var copies = new TreeMap<ServerName, StreamGroup.Replica>();
+            some.subList(0, replicas).forEach(s -> copies.put(s, new StreamGroup.Replica(7)));
             var id = new StreamId("APP", name);
             streams.put(
                     id,
                     new StreamGroup(
-                            id, replicas, List.of(tag), copies, copies.firstKey(), false, StreamGroup.Change.NONE));
+                            id, replicas, List.of(tag), copies, copies.firstKey(), false, StreamGroup.PeerChange.NONE));
         }
 
         /** Leaders that are gone are followed by others, where there is a majority. */
@@ -262,14 +262,15 @@ class FallbackPropertyTest {
                     g, (k, n) -> new Node(k, n.site(), n.version(), n.tags(), n.role(), Node.State.DOWN)));
             var streams = new TreeMap<StreamId, StreamGroup>();
             whole.streams().forEach((id, s) -> {
-                var copies = new TreeMap<>(s.copies());
-                copies.replaceAll((k, c) -> gone.contains(k) ? StreamGroup.Copy.UNSEEN : c);
+                var copies = new TreeMap<>(s.peers());
+                copies.replaceAll((k, c) -> gone.contains(k) ? StreamGroup.Replica.UNKNOWN : c);
                 List<ServerName> left =
                         copies.keySet().stream().filter(k -> !gone.contains(k)).toList();
                 ServerName leader = left.size() * 2 > copies.size() ? left.get(0) : null;
                 streams.put(
                         id,
-                        new StreamGroup(id, s.replicas(), s.tags(), copies, leader, false, StreamGroup.Change.NONE));
+                        new StreamGroup(
+                                id, s.replicas(), s.tags(), copies, leader, false, StreamGroup.PeerChange.NONE));
             });
             Meta m = whole.meta();
             ServerName leader = m.peers().stream()
@@ -280,7 +281,7 @@ class FallbackPropertyTest {
                     "unique:",
                     nodes,
                     List.of(),
-                    new Meta(m.peers(), m.size(), m.informed(), m.rescue(), false, leader),
+                    new Meta(m.peers(), m.size(), m.peersWithLog(), m.loweredQuorums(), false, leader),
                     streams,
                     new TreeSet<>(),
                     new TreeSet<>(),
@@ -293,14 +294,14 @@ class FallbackPropertyTest {
                     new PlanInput(
                             topology,
                             new Plan.Source("topology.yaml", "sha256:t"),
-                            seed % 2 == 0 ? AfterRecovery.later(at) : AfterRecovery.look(at),
+                            seed % 2 == 0 ? AfterRecovery.observeLater(at) : AfterRecovery.observe(at),
                             "sha256:s",
                             null),
                     scenario);
         }
 
         void proven(World start, Plan plan) {
-            Proof proof = Simulator.prove(World.of(AfterRecovery.look(start), topology), plan);
+            Proof proof = Simulator.prove(World.of(AfterRecovery.observe(start), topology), plan);
             assertThat(proof.violations())
                     .as("seed %d, %s", seed, LostSite.ids(plan))
                     .isEmpty();
@@ -308,7 +309,7 @@ class FallbackPropertyTest {
 
         void unique(World end) {
             end.streams().values().forEach(s -> {
-                List<String> values = s.copies().keySet().stream()
+                List<String> values = s.peers().keySet().stream()
                         .flatMap(n -> Objects.requireNonNull(end.nodes().get(n)).tags().stream())
                         .filter(t -> t.startsWith("unique:"))
                         .toList();
@@ -321,21 +322,21 @@ class FallbackPropertyTest {
                 StreamGroup after = Objects.requireNonNull(end.streams().get(id));
                 assertThat(live(after, end)).as("seed %d, %s", seed, id).isGreaterThanOrEqualTo(live(before, world));
                 assertThat(sites(after, end)).as("seed %d, %s", seed, id).isGreaterThanOrEqualTo(sites(before, world));
-                assertThat(after.copies())
+                assertThat(after.peers())
                         .as("seed %d, %s", seed, id)
-                        .hasSize(before.copies().size());
+                        .hasSize(before.peers().size());
             });
         }
 
         private static long live(StreamGroup s, World at) {
-            return s.copies().entrySet().stream()
-                    .filter(e -> at.here().contains(e.getKey()) && e.getValue().last() == 7)
+            return s.peers().entrySet().stream()
+                    .filter(e -> at.here().contains(e.getKey()) && e.getValue().lastSequence() == 7)
                     .count();
         }
 
         private static int sites(StreamGroup s, World at) {
             var sites = new TreeSet<SiteName>();
-            s.copies()
+            s.peers()
                     .keySet()
                     .forEach(n -> sites.add(Objects.requireNonNull(
                             Objects.requireNonNull(at.nodes().get(n)).site())));
@@ -360,10 +361,9 @@ class FallbackPropertyTest {
                         .toList();
                 assertThat(home)
                         .as("seed %d, %s", seed, id)
-                        .containsAll(after.copies().keySet());
+                        .containsAll(after.peers().keySet());
                 if (home.size() == before.replicas()) {
-                    assertThat(after.copies().keySet())
-                            .isEqualTo(before.copies().keySet());
+                    assertThat(after.peers().keySet()).isEqualTo(before.peers().keySet());
                 }
             });
         }

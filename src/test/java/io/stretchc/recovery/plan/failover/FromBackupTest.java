@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.plan.Altered;
+import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
@@ -20,8 +20,8 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
-import io.stretchc.recovery.steps.StreamCondition.NothingHeld;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
+import io.stretchc.recovery.steps.StreamCondition.StreamNeverWritten;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.TextPlan;
@@ -47,14 +47,14 @@ final class FromBackupTest {
         Step step = step(plan);
         assertThat(step.action()).isEqualTo(new RestoreStream(new StreamId("APP", "usr3"), 3, List.of("dc:2"), BACKUP));
         assertThat(step.risk()).isEqualTo(Risk.IRREVERSIBLE);
-        assertThat(step.before()).contains(new NothingHeld(new StreamId("APP", "usr3")));
-        assertThat(step.after()).contains(new StreamWhole(new StreamId("APP", "usr3"), 3, 44));
+        assertThat(step.before()).contains(new StreamNeverWritten(new StreamId("APP", "usr3")));
+        assertThat(step.after()).contains(new StreamFullyReplicated(new StreamId("APP", "usr3"), 3, 44));
         LossEntry entry = plan.losses().stream()
                 .filter(l -> l.stream().equals("usr3"))
                 .findFirst()
                 .orElseThrow();
         assertThat(entry.backup()).isEqualTo(BACKUP);
-        assertThat(entry.why())
+        assertThat(entry.reason())
                 .isEqualTo(
                         "No copy is left. It comes back from the backup of 2026-01-02T03:04:05Z in `monday/APP/usr3`:"
                                 + " 40 messages up to sequence 44; what was acknowledged after that is lost.");
@@ -71,11 +71,11 @@ final class FromBackupTest {
         lost.stream("usr3").replicas = 0;
         lost.stream("usr3").members = List.of();
         lost.stream("usr3").placement = List.of();
-        ClusterSnapshot seen = lost.look();
+        ClusterSnapshot seen = lost.snapshot();
 
         Plan plan = LostSite.planned(LostSite.recover(seen, Map.of(new StreamId("APP", "usr3"), BACKUP)));
 
-        assertThat(plan.losses()).anyMatch(l -> BACKUP.equals(l.backup()) && l.fate() == LossEntry.Fate.NONE_ALIVE);
+        assertThat(plan.losses()).anyMatch(l -> BACKUP.equals(l.backup()) && l.impact() == LossEntry.Impact.NONE_ALIVE);
         assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(seen, LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
@@ -111,7 +111,7 @@ final class FromBackupTest {
         usr4.placement = List.of("dc:1");
         usr4.leader = null;
         usr4.messages.clear();
-        return LostSite.of("2.10.27").with("usr4", usr4).look();
+        return LostSite.of("2.10.27").with("usr4", usr4).snapshot();
     }
 
     private static Plan both(ClusterSnapshot seen) {
@@ -131,7 +131,7 @@ final class FromBackupTest {
 
         List<String> kept = LostSite.ids(LostSite.recoverFromBackup("2.15.1"));
         List<String> refilled = LostSite.ids(
-                LostSite.planned(LostSite.recover(any.look(), Map.of(new StreamId("APP", "usr3"), BACKUP))));
+                LostSite.planned(LostSite.recover(any.snapshot(), Map.of(new StreamId("APP", "usr3"), BACKUP))));
 
         assertThat(kept).containsSubsequence("remove-us_3", "move-APP-foo", "restore-APP-usr3");
         assertThat(refilled).containsSubsequence("restore-APP-usr3", "remove-us_1", "move-APP-foo");
@@ -142,7 +142,7 @@ final class FromBackupTest {
         var input = new PlanInput(
                 LostSite.RICH,
                 LostSite.SOURCE,
-                LostSite.of("2.10.27").look(),
+                LostSite.of("2.10.27").snapshot(),
                 "sha256:s",
                 null,
                 new TreeMap<>(),
@@ -160,13 +160,13 @@ final class FromBackupTest {
         lost.stream("foo").more =
                 ",\"sources\":[{\"name\":\"usr\",\"subject_transforms\":[{\"src\":\">\"}]},{\"name\":\"usr3\"}]";
 
-        Plan plan = LostSite.planned(LostSite.recover(lost.look(), Map.of(new StreamId("APP", "usr3"), BACKUP)));
+        Plan plan = LostSite.planned(LostSite.recover(lost.snapshot(), Map.of(new StreamId("APP", "usr3"), BACKUP)));
 
         assertThat(plan.losses())
                 .filteredOn(l -> l.backup() != null)
                 .singleElement()
-                .satisfies(l -> assertThat(
-                                l.why().endsWith("On nats-server 2.15.1, `foo` takes all restored messages once more."))
+                .satisfies(l -> assertThat(l.reason()
+                                .endsWith("On nats-server 2.15.1, `foo` takes all restored messages once more."))
                         .isEqualTo(said));
     }
 
@@ -179,12 +179,12 @@ final class FromBackupTest {
         lost.stream("r1em").subjects = List.of();
         lost.stream("r1em").messages.put("emea_2", last);
 
-        Plan plan = LostSite.planned(LostSite.recover(lost.look(), Map.of(new StreamId("APP", "usr3"), BACKUP)));
+        Plan plan = LostSite.planned(LostSite.recover(lost.snapshot(), Map.of(new StreamId("APP", "usr3"), BACKUP)));
 
         assertThat(plan.losses())
                 .filteredOn(l -> l.backup() != null)
                 .singleElement()
-                .satisfies(l -> assertThat(l.why().endsWith("""
+                .satisfies(l -> assertThat(l.reason().endsWith("""
                          is lost. What was copied from it is still in `r1em`: save that with `stretchc backup`. `r1em` copies \
                         nothing more until this stream has passed the last of these messages, and never gets what it stores \
                         until then. When this plan is done, create another copy beside it: `nats stream copy r1em r1em_2`.""")).isEqualTo(named));
@@ -206,16 +206,16 @@ final class FromBackupTest {
                 .forEach(l -> quiet.add(new LossEntry(
                         l.account(),
                         l.stream(),
-                        l.fate(),
+                        l.impact(),
                         l.survivors(),
                         l.messages(),
                         l.lastSequence(),
-                        l.why(),
+                        l.reason(),
                         null)));
 
-        assertThat(prove("2.10.27", Altered.losses(plan, quiet)).violations())
+        assertThat(prove("2.10.27", AlteredPlans.losses(plan, quiet)).violations())
                 .anyMatch(v ->
-                        v.law() == SafetyRule.LOSS_REPORT && v.sentence().contains("the loss report does not say so"));
+                        v.rule() == SafetyRule.LOSS_REPORT && v.sentence().contains("the loss report does not say so"));
     }
 
     @Test
@@ -224,8 +224,8 @@ final class FromBackupTest {
         var fewer = new ArrayList<>(plan.losses());
         fewer.removeIf(l -> l.backup() != null);
 
-        assertThat(prove("2.10.27", Altered.losses(plan, fewer)).violations())
-                .anyMatch(v -> v.law() == SafetyRule.LOSS_REPORT
+        assertThat(prove("2.10.27", AlteredPlans.losses(plan, fewer)).violations())
+                .anyMatch(v -> v.rule() == SafetyRule.LOSS_REPORT
                         && v.sentence().contains("from a backup, but the loss report does not name it"));
     }
 
@@ -233,18 +233,19 @@ final class FromBackupTest {
     void verifierRejectsLossReportWithBackupThatNoStepRestores() {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
 
-        assertThat(prove("2.10.27", Altered.without(plan, step(plan))).violations())
-                .anyMatch(v -> v.law() == SafetyRule.LOSS_REPORT && v.sentence().contains("no step restores it"));
+        assertThat(prove("2.10.27", AlteredPlans.without(plan, step(plan))).violations())
+                .anyMatch(
+                        v -> v.rule() == SafetyRule.LOSS_REPORT && v.sentence().contains("no step restores it"));
     }
 
     @Test
     void backupNeverReplacesSurvivingReplica() {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
         var foo = new RestoreStream(new StreamId("APP", "foo"), 3, List.of("dc:2"), BACKUP);
-        Plan wrong = Altered.steps(plan, s -> s.action().backup() != null ? Altered.action(s, foo) : s);
+        Plan wrong = AlteredPlans.steps(plan, s -> s.action().backup() != null ? AlteredPlans.action(s, foo) : s);
 
         assertThat(prove("2.10.27", wrong).violations())
-                .anyMatch(v -> v.law() == SafetyRule.WORKS && v.sentence().contains("a backup must not replace it"));
+                .anyMatch(v -> v.rule() == SafetyRule.WORKS && v.sentence().contains("a backup must not replace it"));
     }
 
     private static Proof prove(String version, Plan plan) {

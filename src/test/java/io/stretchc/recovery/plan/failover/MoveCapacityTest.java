@@ -35,12 +35,12 @@ class MoveCapacityTest {
 
         assertThat(refused).hasSize(2).first().satisfies(r -> {
             assertThat(r.reason()).isEqualTo(Reason.NO_ROOM);
-            assertThat(r.sentence())
+            assertThat(r.problem())
                     .contains(
                             "`foo` of `APP`",
                             "`emea_2`, `emea_3` have no room",
                             "125829170 bytes would be needed in all, 20971570 more");
-            assertThat(r.wayOut()).contains("`max_file_store` of `emea_2`, `emea_3` to at least 125829170");
+            assertThat(r.remedy()).contains("`max_file_store` of `emea_2`, `emea_3` to at least 125829170");
         });
     }
 

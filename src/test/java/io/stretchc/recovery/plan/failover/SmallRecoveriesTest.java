@@ -112,7 +112,7 @@ class SmallRecoveriesTest {
         Proof proof = Simulator.prove(start, plan);
         for (Violation v : proof.violations()) {
             broken.putIfAbsent(
-                    plan.scenario().word() + " " + v.law() + " " + v.sentence().replaceAll("[a-c]_x?[0-9]", "S"),
+                    plan.scenario().word() + " " + v.rule() + " " + v.sentence().replaceAll("[a-c]_x?[0-9]", "S"),
                     names(topology) + " without " + dead + ": " + v + " in " + LostSite.ids(plan));
         }
     }
@@ -120,7 +120,7 @@ class SmallRecoveriesTest {
     /** When only the site was lost, it comes back: with what was planned for that, or there is nothing to do. */
     private void wayBack(World after, Scenario scenario, ResolvedTopology topology, SortedSet<String> dead) {
         Scenario back = scenario instanceof Scenario.Recover ? new Scenario.Restore(A) : new Scenario.Return(A);
-        ClusterSnapshot seen = AfterRecovery.look(after);
+        ClusterSnapshot seen = AfterRecovery.observe(after);
         PlanResult result =
                 Planner.plan(new PlanInput(topology, new Plan.Source("t.yaml", "t"), seen, "s", null), back);
         if (result instanceof PlanResult.Planned planned) {

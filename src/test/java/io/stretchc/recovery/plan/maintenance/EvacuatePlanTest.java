@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.Altered;
+import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
@@ -64,7 +64,7 @@ class EvacuatePlanTest {
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons()).first().satisfies(r -> {
                             assertThat(r.reason()).isEqualTo(Reason.NOWHERE_TO_GO);
-                            assertThat(r.sentence()).contains("2 of 6 members", "3 arbiters");
+                            assertThat(r.problem()).contains("2 of 6 members", "3 arbiters");
                         }));
     }
 
@@ -84,13 +84,14 @@ class EvacuatePlanTest {
 
         assertThat(needed)
                 .hasSize(2)
-                .allSatisfy(step -> assertThat(Simulator.prove(scenario.start(), Altered.without(scenario.plan(), step))
-                                .holds())
+                .allSatisfy(step -> assertThat(
+                                Simulator.prove(scenario.start(), AlteredPlans.without(scenario.plan(), step))
+                                        .holds())
                         .isFalse());
     }
 
     private static PlanResult evacuate(String version, String... servers) {
         List<ServerName> names = Stream.of(servers).map(ServerName::new).toList();
-        return LostSite.result(LostSite.whole(version), LostSite.RICH, new Scenario.Evacuate(names), null);
+        return LostSite.result(LostSite.beforeLoss(version), LostSite.RICH, new Scenario.Evacuate(names), null);
     }
 }

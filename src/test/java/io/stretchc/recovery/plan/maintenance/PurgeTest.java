@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.World;
-import io.stretchc.recovery.plan.Former;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
-import io.stretchc.recovery.steps.StreamCondition.StreamWhole;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ class PurgeTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
     void purgeCleansStreamsThenMetaGroupThenStopsStandbys(String version) {
-        Plan plan = Former.purge(version);
+        Plan plan = StalePeerFixtures.purge(version);
 
         assertThat(LostSite.ids(plan))
                 .containsExactly(
@@ -48,7 +48,7 @@ class PurgeTest {
                         "lead-APP-foo",
                         "lead-meta",
                         "verify");
-        proved(plan, Former.traces(version));
+        proved(plan, StalePeerFixtures.traces(version));
     }
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class PurgeTest {
 
     @Test
     void unnamedPeerOutsideMetaGroupNeedsDetour() {
-        World world = nameless("2.10.27").counting(6, ALL.toArray(String[]::new));
+        World world = nameless("2.10.27").withMetaMembers(6, ALL.toArray(String[]::new));
         Plan plan = LostSite.planned(plan(world));
 
         assertThat(LostSite.ids(plan))
@@ -103,7 +103,7 @@ class PurgeTest {
         ALL.forEach(s -> world.server(s).version = version);
         var members = new ArrayList<>(ALL);
         members.add("(AbCdEfGh)");
-        world.counting(7, members.toArray(String[]::new));
+        world.withMetaMembers(7, members.toArray(String[]::new));
         World.Stream foo = world.stream("foo");
         foo.members.remove("us_1");
         foo.messages.remove("us_1");
@@ -130,7 +130,8 @@ class PurgeTest {
         assertThat(step(plan, "await-APP-foo").action()).isEqualTo(new AwaitStream(new StreamId("APP", "foo"), 5, 1));
         assertThat(step(plan, "await-APP-foo").after()).contains(four);
         assertThat(step(plan, "remap-APP-foo~2").before()).contains(four);
-        assertThat(step(plan, "await-APP-foo~2").after()).contains(new StreamWhole(new StreamId("APP", "foo"), 5, 5));
+        assertThat(step(plan, "await-APP-foo~2").after())
+                .contains(new StreamFullyReplicated(new StreamId("APP", "foo"), 5, 5));
         proved(plan, world);
     }
 
@@ -140,7 +141,7 @@ class PurgeTest {
                 .singleElement()
                 .satisfies(r -> {
                     assertThat(r.reason()).isEqualTo(Reason.NOT_BACK);
-                    assertThat(r.wayOut()).contains("four minutes");
+                    assertThat(r.remedy()).contains("four minutes");
                 });
     }
 
@@ -156,7 +157,7 @@ class PurgeTest {
         Plan plan = LostSite.planned(plan(world));
 
         assertThat(plan.steps().stream()
-                        .flatMap(s -> Stream.ofNullable(s.action().leavesStream()))
+                        .flatMap(s -> Stream.ofNullable(s.action().removedStreamPeer()))
                         .map(Peer::label))
                 .containsExactly("us_8", "us_9", "us_2.1");
         proved(plan, world);
@@ -168,7 +169,7 @@ class PurgeTest {
         ALL.forEach(s -> world.server(s).version = version);
         var members = new ArrayList<>(ALL);
         members.addAll(List.of("us_8", "us_9"));
-        world.counting(8, members.toArray(String[]::new));
+        world.withMetaMembers(8, members.toArray(String[]::new));
         var foo = new World.Stream("emea_1", "us_1", "us_2");
         foo.replicas = 5;
         foo.placement = List.of();
@@ -224,7 +225,7 @@ class PurgeTest {
 
     @Test
     void streamWithoutOtherCandidateKeepsStalePeer() {
-        World world = Former.traces("2.10.27");
+        World world = StalePeerFixtures.traces("2.10.27");
         world.stream("foo").placement = List.of("ha:9");
         assertThat(LostSite.refused(plan(world))).extracting(Refusal::reason).contains(Reason.NOWHERE_TO_GO);
     }
@@ -234,7 +235,7 @@ class PurgeTest {
     }
 
     private static void proved(Plan plan, World world) {
-        var proof = Simulator.prove(io.stretchc.recovery.simulate.World.of(world.look(), LostSite.RICH), plan);
+        var proof = Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan);
 
         assertThat(proof.violations()).as("%s", LostSite.ids(plan)).isEmpty();
     }

@@ -8,8 +8,8 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.SilentServer;
-import io.stretchc.recovery.steps.StreamCondition.StreamLed;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
+import io.stretchc.recovery.steps.StreamCondition.StreamLeaderAmong;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,16 +19,17 @@ class RefillTest {
 
     @Test
     void refillHasNothingToDoIfNoLeaderIsBehind() {
-        assertThat(SilentServer.planned(World.healthy(), new Scenario.Refill()))
+        assertThat(UnreachableServerFixtures.planned(World.healthy(), new Scenario.Refill()))
                 .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
     void upTo211CompleteReplicaLeadsBeforeSecondEmptyServerStarts() {
-        assertThat(start(SilentServer.refill("2.11.17"))).hasAtLeastOneElementOfType(StreamLed.class);
-        assertThat(start(SilentServer.refill(VERSION)))
+        assertThat(start(UnreachableServerFixtures.refill("2.11.17")))
+                .hasAtLeastOneElementOfType(StreamLeaderAmong.class);
+        assertThat(start(UnreachableServerFixtures.refill(VERSION)))
                 .as("all must vote")
-                .doesNotHaveAnyElementsOfTypes(StreamLed.class);
+                .doesNotHaveAnyElementsOfTypes(StreamLeaderAmong.class);
     }
 
     private static List<?> start(Plan plan) {
@@ -41,14 +42,14 @@ class RefillTest {
 
     @Test
     void serverWithOnlyReplicaOfAnotherStreamIsNotEmptied() {
-        World world = SilentServer.blankLed(VERSION).with("other", new World.Stream("us_1"));
+        World world = UnreachableServerFixtures.blankLed(VERSION).with("other", new World.Stream("us_1"));
 
-        assertThat(SilentServer.planned(world, new Scenario.Refill()))
+        assertThat(UnreachableServerFixtures.planned(world, new Scenario.Refill()))
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         r -> assertThat(r.reasons())
                                 .singleElement()
-                                .satisfies(f -> assertThat(f.sentence())
+                                .satisfies(f -> assertThat(f.problem())
                                         .isEqualTo("`us_1`, `us_2` must come back empty, and no other server has all"
                                                 + " messages of `APP/other`.")));
     }
@@ -56,7 +57,7 @@ class RefillTest {
     @Test
     void noStreamMovesWhileLeaderIsBehind() {
         for (Scenario scenario : List.of(new Scenario.Home(), new Scenario.Fallback(List.of(), false))) {
-            assertThat(SilentServer.planned(SilentServer.blankLed(VERSION), scenario))
+            assertThat(UnreachableServerFixtures.planned(UnreachableServerFixtures.blankLed(VERSION), scenario))
                     .isInstanceOfSatisfying(
                             PlanResult.Refused.class,
                             r -> assertThat(r.reasons())

@@ -15,7 +15,7 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.SilentServer;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;
@@ -28,55 +28,56 @@ import org.junit.jupiter.api.Test;
 class UpgradePlanTest {
     @Test
     void downgradeIsRefused() {
-        assertThat(refusals(SilentServer.world("2.15.3"), "2.14.10"))
+        assertThat(refusals(UnreachableServerFixtures.world("2.15.3"), "2.14.10"))
                 .singleElement()
                 .satisfies(r -> {
                     assertThat(r.reason()).isEqualTo(Reason.VERSIONS);
-                    assertThat(r.sentence()).contains("2.15.3, which is newer than 2.14.10");
+                    assertThat(r.problem()).contains("2.15.3, which is newer than 2.14.10");
                 });
     }
 
     @Test
     void upgradeToNonexistentVersionIsRefused() {
-        assertThat(refusals(SilentServer.world("2.12.15"), "2.13.1"))
-                .extracting(Refusal::sentence)
+        assertThat(refusals(UnreachableServerFixtures.world("2.12.15"), "2.13.1"))
+                .extracting(Refusal::problem)
                 .containsExactly("There is no nats-server 2.13.1.");
     }
 
     @Test
     void unknownTargetVersionCausesWarning() {
-        assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.3"), "2.99.0"))
+        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.15.3"), "2.99.0"))
                         .warnings())
                 .anySatisfy(w -> assertThat(w).contains("installs nats-server 2.99.0, which is unknown"));
-        assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.1"), "2.15.3"))
+        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.15.1"), "2.15.3"))
                         .warnings())
                 .noneSatisfy(w -> assertThat(w).contains("unknown to"));
     }
 
     @Test
     void stricterSubscribePermissionsCauseWarning() {
-        assertThat(LostSite.planned(upgrade(SilentServer.world("2.15.3"), "2.15.4"))
+        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.15.3"), "2.15.4"))
                         .warnings())
                 .anySatisfy(w -> assertThat(w).contains("refuses a wildcard subscription"));
     }
 
     @Test
     void unknownRunningVersionCausesWarning() {
-        assertThat(LostSite.planned(upgrade(SilentServer.world("2.14.99"), "2.15.3"))
+        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.14.99"), "2.15.3"))
                         .warnings())
                 .anySatisfy(w -> assertThat(w).contains("Servers run nats-server 2.14.99, which is unknown"));
     }
 
     @Test
     void upgradeIsRefusedWhileServerIsUnreachable() {
-        assertThat(refusals(SilentServer.world("2.12.15", "us_2"), "2.14.10"))
+        assertThat(refusals(UnreachableServerFixtures.world("2.12.15", "us_2"), "2.14.10"))
                 .extracting(Refusal::reason)
                 .containsExactly(Reason.SURVIVORS_MISSING, Reason.UNFINISHED);
     }
 
     @Test
     void upgradeHasNothingToDoIfAllRunTargetVersion() {
-        assertThat(upgrade(SilentServer.world("2.12.15"), "2.12.15")).isInstanceOf(PlanResult.NothingToDo.class);
+        assertThat(upgrade(UnreachableServerFixtures.world("2.12.15"), "2.12.15"))
+                .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     /** From 2.15 on, such a stream takes no further consumer unless a limit allows it. */
@@ -87,7 +88,7 @@ class UpgradePlanTest {
         var input = new PlanInput(
                 io.stretchc.cluster.status.World.TOPOLOGY,
                 new Plan.Source("stretch.yaml", "sha256:0"),
-                cluster.look(),
+                cluster.snapshot(),
                 "sha256:0",
                 null);
 
@@ -102,9 +103,10 @@ class UpgradePlanTest {
     /** The feature flag protects the older servers, so no intermediate version is needed. */
     @Test
     void directUpgradeSetsFeatureFlagOnEachServer() {
-        World start = SilentServer.world("2.12.15");
+        World start = UnreachableServerFixtures.world("2.12.15");
 
-        Plan direct = LostSite.planned(SilentServer.result(start, new Scenario.Upgrade(version("2.15.3"), true)));
+        Plan direct = LostSite.planned(
+                UnreachableServerFixtures.result(start, new Scenario.Upgrade(version("2.15.3"), true)));
 
         assertThat(direct.steps().stream().map(Step::action).filter(UpgradeServer.class::isInstance))
                 .hasSize(6)
@@ -117,7 +119,7 @@ class UpgradePlanTest {
     /** Two versions run side by side because an operator began the upgrade manually. */
     @Test
     void manuallyBegunUpgradeIsFinished() {
-        World half = upgraded(SilentServer.world("2.12.15"), "2.12.15", "2.14.10");
+        World half = upgraded(UnreachableServerFixtures.world("2.12.15"), "2.12.15", "2.14.10");
 
         List<String> upgraded = LostSite.planned(upgrade(half, "2.14.10")).steps().stream()
                 .filter(s -> s.action() instanceof UpgradeServer)
@@ -137,7 +139,7 @@ class UpgradePlanTest {
 
         assertThat(LostSite.refused(AfterRecovery.result(mixed, failback)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.wayOut()).contains("stretchc plan upgrade"));
+                .satisfies(r -> assertThat(r.remedy()).contains("stretchc plan upgrade"));
 
         Plan upgrade = LostSite.planned(AfterRecovery.result(mixed, new Scenario.Upgrade(version("2.12.15"), false)));
         assertThat(Simulator.prove(mixed, upgrade).violations()).isEmpty();
@@ -166,7 +168,7 @@ class UpgradePlanTest {
     }
 
     private static PlanResult upgrade(World world, String to) {
-        return SilentServer.result(world, new Scenario.Upgrade(version(to), false));
+        return UnreachableServerFixtures.result(world, new Scenario.Upgrade(version(to), false));
     }
 
     private static ServerVersion version(String text) {

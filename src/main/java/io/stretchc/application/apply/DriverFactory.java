@@ -1,0 +1,184 @@
+package io.stretchc.application.apply;
+
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.PlanFile;
+import io.stretchc.binary.BinaryException;
+import io.stretchc.binary.BinaryFinder;
+import io.stretchc.binary.ServerBinary;
+import io.stretchc.binary.WantedVersion;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.Binaries;
+import io.stretchc.driver.CommandDriver;
+import io.stretchc.driver.ManualDriver;
+import io.stretchc.driver.ProcessDriver;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.steps.Step;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses the driver for a plan: that of the lab that runs the topology, or the one that its {@code lifecycle}
+ * declares.
+ *
+ * @param planId the id of the plan
+ */
+record DriverFactory(
+        Console console, ApplyOptions options, Plan plan, String planId, LiveTopology topology, Progress progress) {
+    private static final Logger LOG = LoggerFactory.getLogger(DriverFactory.class);
+    /**
+     * Chooses the driver and checks the remaining steps with it: announces manual steps, and refuses impossible ones.
+     */
+    Driver createDriver() throws ApplyFailure {
+        var emptyStores = new EmptyStores(console, options, plan, progress);
+        Driver driver = chooseDriver(emptyStores);
+        LOG.debug("Using {}", driver.getClass().getSimpleName());
+        var manualStepsByReason = new TreeMap<String, List<String>>();
+        for (Step step : plan.steps()) {
+            if (progress.done(step.id()) || !step.action().is(NEEDS_DRIVER)) {
+                continue;
+            }
+            Driver.Outcome prediction = driver.foreseen(step.action()).orElse(null);
+            if (prediction instanceof Driver.Outcome.Failed failed) {
+                refuseOrWarn("Step " + Messages.quote(step.id()) + " cannot be done. " + failed.why());
+            }
+            if (prediction instanceof Driver.Outcome.ByPerson manual) {
+                manualStepsByReason
+                        .computeIfAbsent(manual.what(), k -> new ArrayList<>())
+                        .add(step.id().text());
+            }
+        }
+        if (driver instanceof CommandDriver commands) {
+            Optional<String> refusal = emptyStores.refusal(commands::needsEmptyStoreConfirmation);
+            if (refusal.isPresent()) {
+                refuseOrWarn(refusal.get());
+            }
+        }
+        manualStepsByReason.forEach((reason, steps) -> console.say("You will have to do " + Messages.quoteAll(steps)
+                + " by hand when apply asks for it: " + reason + "."));
+        return driver;
+    }
+
+    private void refuseOrWarn(String reason) throws ApplyFailure {
+        if (!options.dryRun()) {
+            throw ApplyFailure.refused("%s So nothing is done.", reason);
+        }
+        console.say(reason);
+    }
+
+    /** Refuses to deploy compiled configurations that are older than the topology file. */
+    void checkCompiledFilesAreCurrent(String file) throws ApplyFailure {
+        if (!plan.scenario().changesTopology()
+                || topology.localCluster().isPresent()
+                || plan.steps().stream().anyMatch(s -> progress.done(s.id()))) {
+            return; // a lab compiles its own, and a resumed plan continues with the files that it began with
+        }
+        Set<ServerName> servers = plan.steps().stream()
+                .flatMap(s -> Stream.ofNullable(s.action().retaggedServer()))
+                .collect(Collectors.toSet());
+        Optional<Path> outdatedFile = CompiledFiles.findOutdated(console, options.out(), file, servers);
+        if (outdatedFile.isPresent()) {
+            String reason = Messages.quote(outdatedFile.get())
+                    + " is older than the topology, so the servers would not get the change.";
+            if (!options.dryRun()) {
+                throw ApplyFailure.refused(
+                        """
+                        %s Write it anew, then apply again: stretchc compile %s --out
+                        %s""", reason, DisplayedArgument.quote(file), DisplayedArgument.quote(options.out()));
+            }
+            console.say(reason);
+        }
+    }
+
+    private Driver chooseDriver(EmptyStores emptyStores) throws ApplyFailure {
+        var renderer =
+                new ManualStepRenderer(console, options, topology.topology().backbone());
+        var manualDriver = new ManualDriver(
+                plan,
+                renderer::render,
+                question -> console.isInteractive() && console.ask(question).equals("done"));
+        String runName = PlanFile.runName(console.clock().now(), planId);
+        Path copiesDirectory = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())
+                .resolve(runName); // a directory for each run, so that earlier copies are never mistaken for new ones
+        Binaries binaries = v -> findBinary(v).executable();
+        ClusterModel declared = topology.topology().backbone();
+        List<Scenario.Former> leaving = plan.scenario().former();
+        ClusterModel cluster = declared.withStandbys(Stream.concat(
+                        declared.standbys().stream(),
+                        leaving.stream()
+                                .map(f ->
+                                        ServerModel.undeclared(f.server(), f.role(), f.site(), f.host(), f.storeDir())))
+                .toList());
+        Map<ServerName, String> formerConfigurations =
+                leaving.stream().collect(Collectors.toMap(Scenario.Former::server, Scenario.Former::configuration));
+        try {
+            if (topology.localCluster().isPresent()) {
+                return topology.localCluster().get().createDriver(cluster.name(), copiesDirectory, binaries);
+            }
+            Lifecycle lifecycle = topology.topology().source().lifecycle();
+            return switch (lifecycle.kind()) {
+                case MANUAL -> manualDriver;
+                case COMMAND ->
+                    new CommandDriver(
+                            lifecycle,
+                            cluster,
+                            formerConfigurations,
+                            plan.version(),
+                            Path.of(options.out()),
+                            runName,
+                            console.environment().getOrDefault("PATH", ""),
+                            manualDriver,
+                            emptyStores);
+                case PROCESS -> {
+                    if (plan.steps().stream().noneMatch(step -> step.action().is(NEEDS_DRIVER))) {
+                        yield manualDriver; // is never called, and needs no nats-server binary
+                    }
+                    yield new ProcessDriver(
+                            cluster,
+                            formerConfigurations,
+                            Path.of(options.out()),
+                            binaries.of(plan.version()),
+                            plan.version(),
+                            copiesDirectory,
+                            binaries);
+                }
+            };
+        } catch (LocalServerException e) {
+            throw ApplyFailure.refused("%s", e.getMessage());
+        }
+    }
+
+    private ServerBinary findBinary(ServerVersion version) throws LocalServerException {
+        try {
+            return new BinaryFinder(console.environment(), console::say, console.clock()::now)
+                    .find(WantedVersion.exactly(version))
+                    .orElseThrow(() -> LocalServerException.refused("No nats-server " + version
+                            + " was found to start servers with. Get it with `stretchc lab fetch " + version
+                            + "`."));
+        } catch (BinaryException e) {
+            throw LocalServerException.refused(e.oneLine());
+        }
+    }
+}

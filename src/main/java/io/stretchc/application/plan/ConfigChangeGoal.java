@@ -1,0 +1,129 @@
+package io.stretchc.application.plan;
+
+import io.stretchc.application.importer.ConfFiles;
+import io.stretchc.application.importer.ReportedServers;
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalCluster;
+import io.stretchc.application.session.TopologyLoader;
+import io.stretchc.change.plan.ChangePlanner;
+import io.stretchc.change.plan.ChangePlanner.Hosting;
+import io.stretchc.change.plan.ChangePlanner.Restarts;
+import io.stretchc.change.plan.ChangeScope;
+import io.stretchc.change.plan.PreviousConfiguration;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.ServerConf;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The goal of making a cluster what its topology declares. It reads the previous configuration, lets the
+ * {@link ChangePlanner} plan, and prints the planner's notices.
+ *
+ * @param from the file with the topology that the servers run now, or their configuration files; null if not given
+ * @param targets the servers, sites and streams ({@code ACCOUNT/STREAM}) to change; empty for all
+ * @param restarts whether servers restart even if they would only reload, or not change at all
+ */
+public record ConfigChangeGoal(Console console, @Nullable String from, List<String> targets, boolean restarts)
+        implements PlanCreator.Goal {
+    /** Returns the goal without options: change the whole cluster, starting from what its servers report. */
+    public static ConfigChangeGoal withDefaults(Console console) {
+        return new ConfigChangeGoal(console, null, List.of(), /* restarts= */ false);
+    }
+
+    /**
+     * Returns the goal of removing every trace of servers that the topology does not declare.
+     *
+     * @param from the file with the topology that declared them; null if not given
+     */
+    public static PlanCreator.Goal purgeGoal(Console console, @Nullable String from) {
+        return (topology, input) -> {
+            ResolvedTopology target =
+                    topology.withCurrentNames(input.snapshot()).topology();
+            ResolvedTopology previous = from == null
+                    ? null
+                    : TopologyLoader.read(console, from, target.backbone().version());
+            return printNotices(
+                    console, plannerFor(console, topology, input, target).planPurge(previous));
+        };
+    }
+
+    @Override
+    public PlanResult plan(LiveTopology topology, PlanInput input) {
+        ResolvedTopology target = topology.withCurrentNames(input.snapshot()).topology();
+        var scope = new ChangeScope(targets, input.snapshot(), target);
+        Optional<Refusal> unknownTarget = scope.findUnknownTarget();
+        if (unknownTarget.isPresent()) {
+            return new PlanResult.Refused(List.of(unknownTarget.get()));
+        }
+        PreviousConfiguration previous = readPreviousConfiguration(topology, input.snapshot(), target);
+        ChangePlanner planner = plannerFor(console, topology, input, target);
+        return printNotices(console, planner.planChange(previous, scope, restarts ? Restarts.ALL : Restarts.AS_NEEDED));
+    }
+
+    @Override
+    public boolean coversWholeTopology(PlanResult result) {
+        return targets.isEmpty();
+    }
+
+    private static ChangePlanner plannerFor(
+            Console console, LiveTopology topology, PlanInput input, ResolvedTopology target) {
+        Hosting hosting = topology.localCluster().isPresent() ? Hosting.LOCAL : Hosting.EXTERNAL;
+        return new ChangePlanner(Comparisons.of(console), input, target, hosting);
+    }
+
+    private static PlanResult printNotices(Console console, ChangePlanner.Result result) {
+        result.notices().forEach(console::say);
+        return result.plan();
+    }
+
+    /** The topology that a local cluster has recorded takes precedence over {@code --from}. */
+    private PreviousConfiguration readPreviousConfiguration(
+            LiveTopology topology, ClusterSnapshot snapshot, ResolvedTopology target) {
+        ResolvedTopology applied = readAppliedTopology(console, topology);
+        if (applied != null) {
+            return new PreviousConfiguration.AppliedTopology(applied);
+        }
+        if (from == null) {
+            return new PreviousConfiguration.Unknown();
+        }
+        if (ConfFiles.namesConfigurations(from)) {
+            return readConfigurationFiles(from, snapshot, target);
+        }
+        ServerVersion version = target.backbone().version();
+        return new PreviousConfiguration.ClaimedTopology(
+                from, TopologyLoader.read(console, from, version), new GitTopologyRevisions(console, from, version));
+    }
+
+    private PreviousConfiguration readConfigurationFiles(
+            String name, ClusterSnapshot snapshot, ResolvedTopology target) {
+        try {
+            List<ServerConf> files =
+                    ConfFiles.read(List.of(name), target.backbone().name(), console);
+            ReportedServers.describeDifferences(files, snapshot).forEach(console::say);
+            return new PreviousConfiguration.ConfigurationFiles(name, files);
+        } catch (ConfException e) {
+            throw new CommandExitException(ExitCode.INVALID, e.getMessage());
+        }
+    }
+
+    /** Reads the topology that was last applied to a local cluster; null for any other cluster. */
+    public static @Nullable ResolvedTopology readAppliedTopology(Console console, LiveTopology topology) {
+        return topology.localCluster()
+                .flatMap(LocalCluster::findAppliedTopology)
+                .map(Path::toString)
+                .map(file -> TopologyLoader.read(
+                        console, file, topology.topology().backbone().version()))
+                .orElse(null);
+    }
+}

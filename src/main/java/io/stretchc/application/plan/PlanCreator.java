@@ -1,0 +1,351 @@
+package io.stretchc.application.plan;
+
+import io.stretchc.application.apply.JournalFile;
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LostServerCheck;
+import io.stretchc.application.session.PlanFile;
+import io.stretchc.application.session.RequiredCredentials;
+import io.stretchc.application.session.SnapshotFile;
+import io.stretchc.backups.store.BackupException;
+import io.stretchc.change.plan.DrainPlanner;
+import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.simulate.PlanVerifier;
+import io.stretchc.recovery.simulate.UnsafePlanException;
+import io.stretchc.release.Technique;
+import io.stretchc.render.PlanView;
+import io.stretchc.render.TextPlan;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs {@code stretchc plan}.
+ *
+ * <ol>
+ *   <li>Load the topology, and observe the cluster or read its snapshot.
+ *   <li>Create the plan for the {@link Goal}.
+ *   <li>Refuse it if servers that it treats as lost can be reached from here.
+ *   <li>Verify it in the simulator. An unsafe plan ends the command with {@link ExitCode#BUG}.
+ *   <li>Write the plan, or print why there is none.
+ * </ol>
+ */
+public final class PlanCreator {
+    private static final Logger LOG = LoggerFactory.getLogger(PlanCreator.class);
+    private static final String DEFAULT_FILE = "plan.yaml";
+    private static final String STANDARD_STREAM = "-";
+
+    private final Console console;
+    private final PlanRequest request;
+    private final PlanVerifier verifier;
+    private final PlanCodec codec = new PlanCodec();
+    private boolean isFileWritten;
+
+    public PlanCreator(Console console, PlanRequest request) {
+        this(console, request, new PlanVerifier());
+    }
+
+    PlanCreator(Console console, PlanRequest request, PlanVerifier verifier) {
+        this.console = console;
+        this.request = request;
+        this.verifier = verifier;
+    }
+
+    /** What the operator wants a plan for. */
+    @FunctionalInterface
+    public interface Goal {
+        PlanResult plan(LiveTopology topology, PlanInput input);
+
+        /**
+         * Returns whether the operator would take this result to cover the whole topology. If so, they are told of a
+         * version that differs from it, because no change of the configuration upgrades servers.
+         */
+        default boolean coversWholeTopology(PlanResult result) {
+            return false;
+        }
+    }
+
+    /** Returns the goal of planning a scenario that the operator has named. */
+    public static Goal scenarioGoal(Scenario scenario) {
+        return (topology, input) -> Planner.plan(input.about(scenario.site()), scenario);
+    }
+
+    /** Returns the goal of draining servers and sites before they are stopped. */
+    public static Goal drainGoal(List<String> names) {
+        return (topology, input) -> DrainPlanner.plan(
+                input, topology.withCurrentNames(input.snapshot()).topology().backbone(), names);
+    }
+
+    /**
+     * Returns the goal of upgrading all servers.
+     *
+     * @param direct whether to skip the intermediate version that the upgrade would otherwise go through
+     */
+    public Goal upgradeGoal(ServerVersion to, boolean direct) {
+        return (topology, input) -> {
+            // Ends the command if the topology has errors on the new version, on which servers would not start.
+            LiveTopology.loadFor(to, request.file(), console);
+            return Planner.plan(input, new Scenario.Upgrade(to, direct));
+        };
+    }
+
+    /**
+     * Creates the plan that the cluster needs next. Refuses to replace a plan whose application was interrupted.
+     *
+     * @param technique the way to restore a quorum; null for the best one
+     * @param backups the directory with backups of streams that may be lost; null for none
+     */
+    public ExitCode createRecommendedPlan(
+            ConfigChangeGoal change,
+            RecommendationPresenter.Answers answers,
+            @Nullable Technique technique,
+            @Nullable String backups) {
+        String file = Objects.requireNonNullElse(request.output(), DEFAULT_FILE);
+        if (request.snapshot() == null && answers.equals(RecommendationPresenter.Answers.NONE) && canBeResumed(file)) {
+            console.say("refused: The plan " + Messages.quote(file) + " was begun, and is not at its end.\n"
+                    + "  To continue it:\n      stretchc apply " + DisplayedArgument.quote(file)
+                    + request.connection().toArguments()
+                    + "\n  To plan anew from what is there now:\n      stretchc plan " + commandArguments()
+                    + " -o new-plan.yaml");
+            return ExitCode.REFUSED;
+        }
+        return createPlan(
+                new RecommendationPresenter(console, verifier, change, answers, commandArguments()),
+                technique,
+                backups);
+    }
+
+    /** A plan whose topology was edited since it was begun must not be resumed: it would bring the old one back. */
+    private boolean canBeResumed(String planFile) {
+        try {
+            if (!JournalFile.isInProgress(planFile)) {
+                return false;
+            }
+            Path savedTopology = JournalFile.topologyCopyPath(planFile);
+            return !Files.isRegularFile(savedTopology)
+                    || request.file().equals(STANDARD_STREAM)
+                    || Files.mismatch(savedTopology, Path.of(request.file())) < 0;
+        } catch (IOException | InvalidPathException e) {
+            return false; // a file that cannot be read is not an interrupted plan
+        }
+    }
+
+    public ExitCode createPlan(Goal goal) {
+        return createPlan(goal, null, null);
+    }
+
+    /**
+     * Creates the plan for a goal, and writes it.
+     *
+     * @param technique the way to restore a quorum; null for the best one
+     * @param backups the directory with backups of streams that may be lost; null for none
+     */
+    public ExitCode createPlan(Goal goal, @Nullable Technique technique, @Nullable String backups) {
+        ExitCode code;
+        try {
+            code = planAndReport(goal, technique, backups);
+        } catch (UnsafePlanException bug) {
+            PlannerBugReport.lines(bug).forEach(console::say);
+            code = ExitCode.BUG;
+        } catch (QueryFault | CredentialsException | BackupException e) {
+            code = console.fail(ExitCode.of(e), e.getMessage());
+        } catch (IOException e) {
+            throw CommandExitException.cannotWrite(request.output(), e);
+        }
+        String file = request.output();
+        if (!isFileWritten && file != null && !file.equals(STANDARD_STREAM) && new File(file).exists()) {
+            console.say("The file " + Messages.quote(file) + " was not written: it still holds the plan of before.");
+        }
+        return code;
+    }
+
+    private ExitCode planAndReport(Goal goal, @Nullable Technique technique, @Nullable String backups)
+            throws QueryFault, CredentialsException, BackupException, IOException {
+        boolean isLive = request.snapshot() == null;
+        LiveTopology topology = isLive
+                ? LiveTopology.load(request.file(), console, request.connection())
+                : LiveTopology.load(request.file(), console);
+        LostServerCheck lostServers = isLive
+                ? new LostServerCheck(topology, request.connection().findLogins(console, topology.topology()))
+                : null;
+        PlanInput input = readInput(topology, technique);
+        if (backups != null) {
+            input = new PlanBackups(backups, console).addTo(input);
+        }
+
+        console.waits("the plan is made");
+        PlanResult result = goal.plan(topology, input);
+        if (result instanceof PlanResult.Planned planned) {
+            LOG.debug(
+                    "Planned `{}` with {} steps",
+                    planned.plan().scenario().word(),
+                    planned.plan().steps().size());
+            Optional<String> stillAlive =
+                    lostServers == null ? Optional.empty() : lostServers.findRefusal(planned.plan(), input.snapshot());
+            if (stillAlive.isPresent()) {
+                console.say("refused: " + stillAlive.get());
+                return ExitCode.REFUSED;
+            }
+            console.waits("the plan is proved");
+            result = verifier.verify(input, result);
+        }
+        if (goal.coversWholeTopology(result)) {
+            result = mentionVersionDifference(result, topology, input);
+        }
+
+        if (result instanceof PlanResult.NothingToDo nothing) {
+            return reportNothingToDo(nothing, input);
+        }
+        if (result instanceof PlanResult.Refused refused) {
+            return reportRefusal(refused);
+        }
+        return reportPlan(((PlanResult.Planned) result).plan(), topology);
+    }
+
+    private PlanInput readInput(LiveTopology topology, @Nullable Technique technique)
+            throws QueryFault, CredentialsException {
+        var source = new Plan.Source(withoutDirectory(request.file()), topology.hash());
+        String snapshotFile = request.snapshot();
+        if (snapshotFile != null) {
+            SnapshotCodec.Reading.Good read = SnapshotFile.readWithFingerprint(snapshotFile, console);
+            return new PlanInput(topology.topology(), source, read.snapshot(), read.fingerprint(), technique);
+        }
+        try (var live = new LiveSource(request.connection(), console, topology.topology())) {
+            ClusterSnapshot snapshot = live.observe();
+            return new PlanInput(
+                    topology.topology(), source, snapshot, new SnapshotCodec().fingerprint(snapshot), technique);
+        }
+    }
+
+    /** A plan must not depend on the directory, which differs from machine to machine. */
+    private static String withoutDirectory(String file) {
+        Path name = Path.of(file).getFileName();
+        return name == null ? file : name.toString();
+    }
+
+    private PlanResult mentionVersionDifference(PlanResult result, LiveTopology topology, PlanInput input) {
+        if (result instanceof PlanResult.Refused) {
+            return result;
+        }
+        Optional<String> advice = topology.findVersionAdvice(input.snapshot(), commandArguments());
+        if (advice.isPresent() && result instanceof PlanResult.NothingToDo) {
+            return new PlanResult.NothingToDo("Only the release differs from the topology. " + advice.get());
+        }
+        advice.ifPresent(text -> console.say("This plan does not change the release of the servers. " + text));
+        return result;
+    }
+
+    /** Writes a plan without steps, so that a pipeline never applies the file of an earlier run. */
+    private ExitCode reportNothingToDo(PlanResult.NothingToDo nothing, PlanInput input) throws IOException {
+        console.say("Nothing to do: " + nothing.why());
+        if (request.output() != null && !request.isAppliedNext()) {
+            write(Plan.empty(input, nothing.why()));
+        }
+        return ExitCode.OK;
+    }
+
+    private ExitCode reportRefusal(PlanResult.Refused refused) {
+        for (Refusal reason : refused.reasons()) {
+            LOG.debug("Refused for {}", reason.reason());
+            Refusal refusal = reason.withCommandArguments(commandArguments());
+            console.say("refused: " + refusal.problem());
+            if (!refusal.remedy().isEmpty()) {
+                console.say("  " + refusal.remedy());
+            }
+        }
+        return ExitCode.REFUSED;
+    }
+
+    private ExitCode reportPlan(Plan plan, LiveTopology topology) throws IOException {
+        String id = codec.id(plan);
+        ExitCode success = request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
+        if (request.output() == null && console.terminal().out()) {
+            console.print(TextPlan.summary(new PlanView(plan, id, DEFAULT_FILE), console.screen()));
+            console.say("This is a summary, and no file was written. Before you apply it, give the command again"
+                    + " with `-o " + DEFAULT_FILE + "`.");
+            return success;
+        }
+        write(plan);
+        if (request.isAppliedNext()) {
+            console.print(TextPlan.summary(new PlanView(plan, id, ""), console.screen()));
+            return ExitCode.DIFFERENT;
+        }
+        console.say("plan with " + plan.steps().size() + " steps, " + Plan.shortId(id));
+        if (topology.localCluster().isEmpty()) {
+            console.say(RequiredCredentials.describe(plan, topology.topology().backbone()));
+        }
+        Path file = outputFile();
+        if (file != null) {
+            console.say("Read it with: stretchc show " + Messages.sanitize(String.valueOf(request.output())));
+            boolean findsTopology =
+                    PlanFile.topologyCandidates(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
+            if (!findsTopology && !request.file().equals(STANDARD_STREAM)) {
+                console.say(
+                        "To apply it, add the topology: `--topology " + DisplayedArgument.quote(request.file()) + "`.");
+            }
+        }
+        return success;
+    }
+
+    /** The journal of the previous plan is set aside only when the new plan is complete on disk. */
+    private void write(Plan plan) throws IOException {
+        Path file = outputFile();
+        if (file == null) {
+            console.out().write(codec.yaml(plan));
+            console.out().flush();
+            return;
+        }
+        Path temporary = AtomicFile.createTemporary(AtomicFile.temporaryDirectoryFor(file), "plan");
+        try {
+            Files.writeString(temporary, codec.yaml(plan));
+            JournalFile.archiveFinishedPlan(file.toString(), console.err());
+            AtomicFile.move(temporary, file);
+            isFileWritten = true;
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** Returns the file to write the plan to; null for standard output. */
+    private @Nullable Path outputFile() throws IOException {
+        String output = request.output();
+        if (output == null || output.equals(STANDARD_STREAM)) {
+            return null;
+        }
+        try {
+            return Path.of(output);
+        } catch (InvalidPathException e) {
+            throw new IOException("not a path", e);
+        }
+    }
+
+    /** Returns what every suggested command ends with: the topology file and the connection options. */
+    private String commandArguments() {
+        return DisplayedArgument.quote(request.file()) + request.connection().toArguments();
+    }
+}

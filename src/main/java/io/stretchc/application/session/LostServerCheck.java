@@ -1,0 +1,127 @@
+package io.stretchc.application.session;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.process.LocalServer;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.Greeting;
+import io.stretchc.nats.Greetings;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the servers which a plan treats as lost are really down, by probing their own addresses. A partitioned
+ * site is reachable there but not through the cluster, and may still acknowledge writes from its clients.
+ */
+public final class LostServerCheck {
+    private final List<ProbeTarget> addresses;
+    private final Greetings probes;
+
+    private record ProbeTarget(String url, ServerName server, SiteName site) {}
+
+    /**
+     * Starts to probe, so that the timeout for a dead site passes while the cluster is observed.
+     *
+     * @param logins the credentials for the cluster; the servers at their addresses may advertise further addresses
+     */
+    public LostServerCheck(LiveTopology topology, ClusterConnectionSettings logins) {
+        this.addresses = addresses(topology);
+        var urls = new TreeSet<String>();
+        addresses.forEach(p -> urls.add(p.url()));
+        urls.addAll(logins.system().urls());
+        this.probes = Greetings.collect(List.copyOf(urls));
+    }
+
+    /**
+     * Returns why the plan must not be applied, with the remedy; empty if none of its lost servers responds.
+     *
+     * @param snapshot the servers in this snapshot are ignored here, since other checks cover them
+     */
+    public Optional<String> findRefusal(Plan plan, ClusterSnapshot snapshot) {
+        SortedSet<SiteName> sites = plan.steps().stream()
+                .flatMap(s -> s.action().lostSites().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<ProbeTarget> lost =
+                addresses.stream().filter(p -> sites.contains(p.site())).toList();
+        if (lost.isEmpty()) {
+            return Optional.empty();
+        }
+        var reachable = new ArrayList<String>();
+        var hanging = new ArrayList<String>();
+        for (Greeting greeting : collectGreetings()) {
+            greeting.server()
+                    .filter(server -> server.cluster().equals(plan.cluster()))
+                    .filter(server -> lost.stream()
+                            .anyMatch(target -> target.server().text().equals(server.name())))
+                    .filter(server -> !isObserved(server.id(), snapshot))
+                    .ifPresent(server -> reachable.add(Messages.quote(server.name()) + " at " + greeting.displayUrl()));
+            lost.stream() // a replacement has the address of the server that it replaces
+                    .filter(target -> greeting.isHanging() && target.url().equals(greeting.url()))
+                    .findFirst()
+                    .ifPresent(target -> hanging.add(Messages.quote(target.server()) + " at " + greeting.displayUrl()));
+        }
+        if (reachable.isEmpty() && hanging.isEmpty()) {
+            return Optional.empty();
+        }
+        String reachableNote = reachable.isEmpty() ? "" : " These answer: " + String.join(", ", reachable) + ".";
+        String hangingNote = hanging.isEmpty() ? "" : Messages.format("""
+                These accept connections, but send nothing, as suspended servers do:
+                %s.""", String.join(", ", hanging));
+        return Optional.of(Messages.format("""
+                The site %s was called lost, but its servers are not stopped.%s%s Clients that reach the site may still
+                write there, and these messages would be lost. If the site is to be given up, stop its servers first.
+                Otherwise restore the connection between the sites; nothing needs to be forced
+                then.""", sites, reachableNote, hangingNote.isEmpty() ? "" : " " + hangingNote));
+    }
+
+    /** Returns the greetings at all known addresses, and at the further addresses that those greetings advertise. */
+    private List<Greeting> collectGreetings() {
+        var probed = new TreeSet<String>();
+        List<Greeting> greetings = probes.awaitAll();
+        greetings.forEach(g -> probed.add(withoutScheme(g.url())));
+        List<String> advertised = greetings.stream()
+                .flatMap(g -> g.announcedUrls().stream())
+                .filter(u -> probed.add(withoutScheme(u)))
+                .toList();
+        return Stream.concat(greetings.stream(), Greetings.collect(advertised).awaitAll().stream())
+                .toList();
+    }
+
+    private static boolean isObserved(String serverId, ClusterSnapshot snapshot) {
+        return snapshot.servers().stream().anyMatch(server -> server.now().id().equals(serverId));
+    }
+
+    private static String withoutScheme(String url) {
+        return url.replaceFirst("^.*://", "");
+    }
+
+    /** Returns the client addresses of the servers; for a lab, those of the lab. */
+    private static List<ProbeTarget> addresses(LiveTopology topology) {
+        var addresses = new ArrayList<ProbeTarget>();
+        if (topology.localCluster().isPresent()) {
+            for (LocalServer server : topology.localCluster().get().servers()) {
+                if (server.role() != Role.STAND_IN && server.site() != null) {
+                    addresses.add(new ProbeTarget(server.url(), server.name(), server.site()));
+                }
+            }
+            return addresses;
+        }
+        for (ServerModel server : topology.topology().backbone().servers()) {
+            if (server.isDeclared() && server.site() != null) {
+                addresses.add(new ProbeTarget(
+                        topology.topology().backbone().clientUrl(server), server.name(), server.site()));
+            }
+        }
+        return addresses;
+    }
+}

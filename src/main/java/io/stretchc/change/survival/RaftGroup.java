@@ -1,0 +1,94 @@
+package io.stretchc.change.survival;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.ServerName;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A Raft group: the meta group, a stream or a consumer.
+ *
+ * @param account empty for the meta group
+ * @param name the name of the stream, or of the stream and the consumer; empty for the meta group
+ * @param size the number of peers
+ * @param slots where peers can be. A slot is a set of servers that share a unique tag, and takes at most one peer. An
+ *     observed group has one slot with one server for each peer
+ * @param directReads whether a replica answers direct gets without a leader
+ */
+public record RaftGroup(
+        @JsonProperty("kind") Kind kind,
+        @JsonProperty("account") String account,
+        @JsonProperty("name") String name,
+        @JsonProperty("size") int size,
+        @JsonProperty("places") List<Set<ServerName>> slots,
+        @JsonProperty("direct_reads") boolean directReads) {
+    /** The kinds of groups, in the order in which they are listed. */
+    public enum Kind {
+        @JsonProperty("meta")
+        META,
+        @JsonProperty("stream")
+        STREAM,
+        @JsonProperty("consumer")
+        CONSUMER
+    }
+
+    public RaftGroup {
+        size = Math.min(size, slots.size());
+    }
+
+    /** Partitions groups into lists of those that have the same outcome in every loss. */
+    static List<List<RaftGroup>> groupByEquivalence(List<RaftGroup> groups) {
+        return List.copyOf(groups.stream()
+                .collect(Collectors.groupingBy(
+                        g -> List.of(g.kind, g.size, g.slots, g.directReads),
+                        LinkedHashMap::new,
+                        Collectors.toUnmodifiableList()))
+                .values());
+    }
+
+    /** Creates a group whose peers are known. */
+    static RaftGroup onServers(
+            Kind kind, String account, String name, Collection<ServerName> members, boolean directReads) {
+        List<Set<ServerName>> places = members.stream().map(Set::of).toList();
+        return new RaftGroup(kind, account, name, members.size(), places, directReads);
+    }
+
+    /** Returns whether it is known on which servers the peers are. */
+    public boolean isPlacementKnown() {
+        return slots.size() == size && slots.stream().allMatch(p -> p.size() == 1);
+    }
+
+    /** Returns the servers on which peers are or can be. */
+    public Set<ServerName> servers() {
+        var all = new TreeSet<ServerName>();
+        slots.forEach(all::addAll);
+        return all;
+    }
+
+    /** Returns the number of surviving peers if as many as possible were on the lost servers. */
+    public int survivorsAtWorst(Set<ServerName> lost) {
+        return size
+                - Math.min(size, (int) slots.stream()
+                        .filter(p -> p.stream().anyMatch(lost::contains))
+                        .count());
+    }
+
+    /** Returns the number of surviving peers if as few as possible were on the lost servers. */
+    public int survivorsAtBest(Set<ServerName> lost) {
+        return Math.min(
+                size, (int) slots.stream().filter(p -> !lost.containsAll(p)).count());
+    }
+
+    /** Returns the outcome of a loss for the worst possible placement. */
+    public GroupOutcome outcome(Set<ServerName> lost) {
+        return GroupOutcome.of(size, survivorsAtWorst(lost), directReads);
+    }
+
+    GroupOutcome outcome(int survivors) {
+        return GroupOutcome.of(size, survivors, directReads);
+    }
+}

@@ -1,0 +1,80 @@
+package io.stretchc.change.survival;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.release.Technique;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forecasts the plans that {@code plan recover} would create after losses that have not happened.
+ *
+ * @param observed the observed cluster; null to take it as declared
+ */
+public record RecoveryForecast(
+        ResolvedTopology topology,
+        Plan.Source source,
+        @Nullable ClusterSnapshot observed) {
+    /** Summarizes the recovery from a loss: its steps and its technique, or why there is none. */
+    public SurvivalTable.Recovery summarizeRecoveryFrom(LossCase loss) {
+        if (observed != null) {
+            return summarize(plan(loss).orElse(null));
+        }
+        RepresentativeStreams representatives = RepresentativeStreams.of(topology);
+        return summarize(
+                new RecoveryForecast(representatives.topology(), source, null)
+                        .plan(loss)
+                        .orElse(null),
+                representatives::countSteps);
+    }
+
+    /**
+     * Summarizes a result of {@link #plan}.
+     *
+     * @param result null if the version is unknown
+     */
+    public static SurvivalTable.Recovery summarize(@Nullable PlanResult result) {
+        return summarize(result, p -> p.steps().size());
+    }
+
+    private static SurvivalTable.Recovery summarize(@Nullable PlanResult result, ToIntFunction<Plan> stepCounter) {
+        if (result == null) {
+            return new SurvivalTable.Recovery(0, "not planned: the topology has no `server_version`");
+        }
+        if (result instanceof PlanResult.Planned planned) {
+            Technique technique = planned.plan().strategy().technique();
+            int steps = stepCounter.applyAsInt(planned.plan());
+            String techniqueText = technique == null ? "" : ", by " + technique.title();
+            return new SurvivalTable.Recovery(steps, steps + " steps" + techniqueText);
+        }
+        String reason = result instanceof PlanResult.Refused refused
+                ? "none: " + refused.reasons().get(0).problem()
+                : "none needed";
+        return new SurvivalTable.Recovery(0, reason);
+    }
+
+    /** Plans the recovery from a loss; empty if the version is unknown. */
+    public Optional<PlanResult> plan(LossCase loss) {
+        ServerVersion version = topology.backbone().version();
+        if (observed == null && version == null) {
+            return Optional.empty();
+        }
+        ClusterSnapshot after = observed == null
+                ? SimulatedLoss.ofDeclaredCluster(topology, Objects.requireNonNull(version), loss.servers())
+                : SimulatedLoss.ofObservedCluster(observed, loss.servers());
+        SiteName lost = loss.name();
+        ResolvedTopology scoped = FailureScope.regroupIfKnown(topology, lost);
+        return Optional.of(Planner.plan(
+                new PlanInput(scoped, source, after, "sha256:foreseen", null), new Scenario.Recover(lost)));
+    }
+}

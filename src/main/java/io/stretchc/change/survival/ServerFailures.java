@@ -1,0 +1,117 @@
+package io.stretchc.change.survival;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.ServerName;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effect of losing any {@code count} servers at once, over all combinations.
+ *
+ * @param sets the number of combinations
+ * @param metaStops the number of combinations that cost the meta group its quorum
+ * @param streamsStop the number of combinations that cost a stream its quorum
+ * @param streamsLost the number of combinations that take every replica of a stream
+ * @param worst the first of the worst combinations; null if none does any harm
+ */
+public record ServerFailures(
+        @JsonProperty("servers") int count,
+        @JsonProperty("cases") long sets,
+        @JsonProperty("meta_stops") long metaStops,
+        @JsonProperty("a_stream_stops") long streamsStop,
+        @JsonProperty("a_stream_is_lost") long streamsLost,
+        @JsonProperty("worst") @Nullable LossCase worst) {
+    /** The largest number of combinations that is enumerated. */
+    public static final long MAX_COMBINATIONS = 5_000_000;
+
+    /** Returns whether there are few enough combinations to enumerate. */
+    public static boolean isFeasible(int servers, int count) {
+        return Combinations.count(servers, count) <= MAX_COMBINATIONS;
+    }
+
+    static ServerFailures of(List<List<RaftGroup>> equivalentGroups, List<ServerName> servers, int count) {
+        List<IndexedGroups> groups = equivalentGroups.stream()
+                .map(g -> new IndexedGroups(g, servers))
+                .toList();
+        long metaStops = 0;
+        long streamsStop = 0;
+        long streamsLost = 0;
+        var worstSeverity = new LossSeverity(0, GroupOutcome.SURVIVES, 0, 0);
+        int[] worst = {};
+        for (Iterator<int[]> sets = Combinations.of(servers.size(), count).iterator(); sets.hasNext(); ) {
+            int[] lost = sets.next();
+            LossSeverity severity = severityOf(groups, lost);
+            metaStops += severity.meta() == GroupOutcome.SURVIVES ? 0 : 1;
+            streamsStop += severity.streamsLost() + severity.streamsStopped() > 0 ? 1 : 0;
+            streamsLost += severity.streamsLost() > 0 ? 1 : 0;
+            if (severity.compareTo(worstSeverity) > 0) {
+                worstSeverity = severity;
+                worst = lost;
+            }
+        }
+        List<ServerName> first = Arrays.stream(worst).mapToObj(servers::get).toList();
+        LossCase loss = first.isEmpty() ? null : LossCase.of(first);
+        return new ServerFailures(
+                count, Combinations.count(servers.size(), count), metaStops, streamsStop, streamsLost, loss);
+    }
+
+    private static LossSeverity severityOf(List<IndexedGroups> all, int[] lost) {
+        int streamsLost = 0;
+        int streamsStopped = 0;
+        int consumersHarmed = 0;
+        for (IndexedGroups groups : all) {
+            GroupOutcome outcome = groups.outcomeOf(lost);
+            if (outcome != GroupOutcome.SURVIVES) {
+                switch (groups.first.kind()) {
+                    case META -> {}
+                    case CONSUMER -> consumersHarmed += groups.count;
+                    case STREAM -> {
+                        streamsLost += outcome == GroupOutcome.LOST ? groups.count : 0;
+                        streamsStopped += outcome == GroupOutcome.LOST ? 0 : groups.count;
+                    }
+                }
+            }
+        }
+        return new LossSeverity(streamsLost, all.get(0).outcomeOf(lost), streamsStopped, consumersHarmed);
+    }
+
+    /**
+     * Groups with the same outcome in every loss. Servers are indices, because there can be millions of combinations.
+     */
+    private static final class IndexedGroups {
+        private final RaftGroup first;
+        private final int count;
+        /** For each server, the index of its placement slot; -1 if no peer can be on it. */
+        private final int[] slotByServer;
+
+        IndexedGroups(List<RaftGroup> groups, List<ServerName> servers) {
+            first = groups.get(0);
+            count = groups.size();
+            slotByServer = new int[servers.size()];
+            Arrays.fill(slotByServer, -1);
+            for (int place = 0; place < first.slots().size(); place++) {
+                for (ServerName server : first.slots().get(place)) {
+                    int index = servers.indexOf(server);
+                    if (index >= 0) {
+                        slotByServer[index] = place;
+                    }
+                }
+            }
+        }
+
+        GroupOutcome outcomeOf(int[] lost) {
+            int hits = 0;
+            for (int i = 0; i < lost.length; i++) {
+                int place = slotByServer[lost[i]];
+                boolean hit = place >= 0;
+                for (int j = 0; j < i; j++) {
+                    hit &= slotByServer[lost[j]] != place;
+                }
+                hits += hit ? 1 : 0;
+            }
+            return first.outcome(Math.max(0, first.size() - hits));
+        }
+    }
+}

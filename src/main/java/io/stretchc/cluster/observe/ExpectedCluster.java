@@ -1,0 +1,44 @@
+package io.stretchc.cluster.observe;
+
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster and servers that a topology expects an observation to find.
+ *
+ * @param cluster name of the cluster; null without a topology
+ * @param sites the site of each expected server
+ */
+public record ExpectedCluster(@Nullable String cluster, SortedMap<ServerName, SiteName> sites) {
+    /** For an observation without a topology. */
+    public static final ExpectedCluster NONE = new ExpectedCluster(null, Collections.emptySortedMap());
+
+    public ExpectedCluster {
+        sites = Collections.unmodifiableSortedMap(new TreeMap<>(sites));
+    }
+
+    /** Returns the expected servers that are not among the given ones. */
+    List<ServerName> findMissing(Collection<ServerState> servers) {
+        return sites.keySet().stream()
+                .filter(n -> servers.stream().noneMatch(s -> s.name().equals(n)))
+                .toList();
+    }
+
+    /** Returns the expected cluster if one of the servers is in it, otherwise the cluster of the connected server. */
+    String selectCluster(Collection<ServerState> servers, Predicate<ServerState> isConnected) {
+        boolean isExpectedPresent = servers.stream().anyMatch(s -> s.cluster().equals(cluster));
+        ServerState fallback = servers.stream()
+                .filter(isConnected)
+                .findFirst()
+                .orElse(servers.iterator().next());
+        return isExpectedPresent && cluster != null ? cluster : fallback.cluster();
+    }
+}

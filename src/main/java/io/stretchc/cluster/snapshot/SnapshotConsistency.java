@@ -1,0 +1,169 @@
+package io.stretchc.cluster.snapshot;
+
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a snapshot for statements that no real cluster can make together, given that each server reports only its own
+ * replicas and its own leadership. Plans count replicas, so nothing may be planned from an inconsistent snapshot.
+ */
+public final class SnapshotConsistency {
+    private final Set<ServerName> responding;
+
+    /** Caches peer ids, which are SHA-256 hashes of the few names that occur in every group. */
+    private final Map<ServerName, String> peerIds = new HashMap<>();
+
+    private @Nullable String firstContradiction;
+
+    private SnapshotConsistency(ClusterSnapshot snapshot) {
+        responding = snapshot.servers().stream().map(ServerState::name).collect(Collectors.toSet());
+    }
+
+    /** Returns the first contradiction, as the end of a sentence; empty if the snapshot is consistent. */
+    public static Optional<String> findContradiction(ClusterSnapshot snapshot) {
+        var check = new SnapshotConsistency(snapshot);
+        check.checkSnapshot(snapshot);
+        return Optional.ofNullable(check.firstContradiction);
+    }
+
+    private void checkSnapshot(ClusterSnapshot snapshot) {
+        for (ServerState server : snapshot.servers()) {
+            checkPeerId(server.name(), server.peer(), "the cluster");
+        }
+        checkMetaGroup(snapshot.meta());
+        var streamIds = new HashSet<List<String>>();
+        for (StreamState stream : snapshot.streams()) {
+            String group = "the stream " + Messages.quote(stream.name()) + " of " + Messages.quote(stream.account());
+            if (!streamIds.add(List.of(stream.account(), stream.name()))) {
+                report("%s is listed twice", group);
+            }
+            checkStream(stream, group);
+        }
+    }
+
+    private void checkPeerId(ServerName name, String peer, String group) {
+        if (!peerIdOf(name).equals(peer)) {
+            report(
+                    "in %s, the server `%s` has the peer id `%s`, but the one of its name is `%s`",
+                    group, name, peer, peerIdOf(name));
+        }
+    }
+
+    private void checkMetaGroup(MetaGroup meta) {
+        String group = "the meta group";
+        if (meta.size() < meta.members().size()) {
+            report(
+                    "%s has %s members, but lists %s",
+                    group, meta.size(), meta.members().size());
+        }
+        for (ServerName claimant : meta.now().claims()) {
+            if (!responding.contains(claimant)) {
+                report("`%s` claims to lead %s, but did not answer", claimant, group);
+            }
+        }
+        ServerName leader = meta.now().leader();
+        if (leader != null && !meta.now().claims().equals(List.of(leader))) {
+            report("`%s` leads %s, but does not claim to", leader, group);
+        }
+        checkMembers(meta.members(), leader, group);
+    }
+
+    private void checkStream(StreamState stream, String group) {
+        if (stream.config().replicas() < 0) {
+            report("%s has %s replicas", group, stream.config().replicas());
+        }
+        checkMembers(stream.members(), stream.now().leader(), group);
+        checkReplicas(stream, group);
+        for (ConsumerState consumer : stream.consumers()) {
+            ServerName leader = consumer.now() == null ? null : consumer.now().leader();
+            checkMembers(
+                    consumer.members(), leader, "the consumer " + Messages.quote(consumer.name()) + " of " + group);
+        }
+    }
+
+    private void checkReplicas(StreamState stream, String group) {
+        boolean hasReplicas = !stream.now().replicas().isEmpty();
+        if (hasReplicas && stream.members().isEmpty()) {
+            report("%s has copies, but no members", group);
+        }
+        if (hasReplicas && stream.config().replicas() <= 0) {
+            report("%s has copies, but no replicas", group);
+        }
+        var holders = new HashSet<ServerName>();
+        for (StreamState.Replica replica : stream.now().replicas()) {
+            ServerName server = replica.server();
+            if (!responding.contains(server)) {
+                report("`%s` reports a copy of %s, but did not answer", server, group);
+            }
+            if (!holders.add(server)) {
+                report("`%s` reports two copies of %s", server, group);
+            }
+            if (!isPlausible(replica)) {
+                report(
+                        "the copy of %s on `%s` has %s messages from %s to %s",
+                        group, server, replica.messages(), replica.firstSequence(), replica.lastSequence());
+            }
+        }
+        ServerName leader = stream.now().leader();
+        if (leader != null && !holders.contains(leader)) {
+            report("`%s` leads %s, but reports no copy of it", leader, group);
+        }
+    }
+
+    /** A replica can have fewer messages than sequences, because of deletions and unused sequences, but never more. */
+    private static boolean isPlausible(StreamState.Replica replica) {
+        long sequences = replica.lastSequence() - replica.firstSequence() + 1;
+        return replica.messages() >= 0
+                && replica.bytes() >= 0
+                && replica.firstSequence() >= 0
+                && replica.lastSequence() >= 0
+                && replica.messages() <= sequences;
+    }
+
+    private void checkMembers(List<Member> members, @Nullable ServerName leader, String group) {
+        var peers = new HashSet<String>();
+        for (Member member : members) {
+            if (!peers.add(member.peer())) {
+                report("%s counts the peer `%s` twice", group, member.peer());
+            }
+            if (member.name() != null) {
+                checkPeerId(member.name(), member.peer(), group);
+            }
+            if (member.now().lag() < 0) {
+                report(
+                        "%s has a member that is %s entries behind",
+                        group, member.now().lag());
+            }
+        }
+        if (leader == null) {
+            return;
+        }
+        if (!responding.contains(leader)) {
+            report("`%s` leads %s, but did not answer", leader, group);
+        }
+        if (!peers.isEmpty() && !peers.contains(peerIdOf(leader))) {
+            report("`%s` leads %s, but is no member of it", leader, group);
+        }
+    }
+
+    private String peerIdOf(ServerName name) {
+        return peerIds.computeIfAbsent(name, ServerName::peerId);
+    }
+
+    @FormatMethod
+    private void report(@FormatString String format, @Nullable Object... values) {
+        if (firstContradiction == null) {
+            firstContradiction = Messages.format(format, values);
+        }
+    }
+}

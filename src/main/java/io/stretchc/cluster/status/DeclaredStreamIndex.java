@@ -1,0 +1,89 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Placement;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.language.topology.Topology;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The streams that a topology declares, with their placements. */
+public final class DeclaredStreamIndex {
+    /** Keyed and ordered by account and name. */
+    private final Map<List<String>, StreamSpec> streams = new LinkedHashMap<>();
+
+    private final Topology topology;
+    private final ClusterModel cluster;
+
+    public DeclaredStreamIndex(ResolvedTopology topology) {
+        this.topology = topology.source();
+        cluster = topology.backbone();
+        this.topology.streams().stream()
+                .sorted(Comparator.comparing((StreamSpec s) -> s.account().text())
+                        .thenComparing(s -> s.name().text()))
+                .forEach(s -> streams.put(List.of(s.account().text(), s.name().text()), s));
+    }
+
+    public List<StreamSpec> all() {
+        return List.copyOf(streams.values());
+    }
+
+    /** Finds the declaration of an observed stream. */
+    public Optional<StreamSpec> find(StreamState stream) {
+        return Optional.ofNullable(streams.get(List.of(stream.account(), stream.name())));
+    }
+
+    /** Returns the normalised tags of a stream's declared placement. */
+    public List<String> placementTags(StreamSpec stream) {
+        return Tag.normalizeAll(topology.placementTags(stream));
+    }
+
+    /** Returns the name of the stream that a declared one mirrors. */
+    public static Optional<String> mirrorName(StreamSpec stream) {
+        return Optional.ofNullable(stream.config().mirror()).map(StreamSpec.Origin::name);
+    }
+
+    /** Returns the preferred site of a stream's leader. */
+    public Optional<SiteName> preferredSite(StreamSpec stream) {
+        return topology.placement(stream.placement()).map(Placement::preferredSite);
+    }
+
+    /** Finds the fallback placement of a stream that has the given tags. */
+    Optional<Placement> findFallback(StreamSpec stream, List<String> tags) {
+        return topology.fallbacks(stream.placement()).stream()
+                .filter(p -> Tag.areEquivalent(p.tags(), tags))
+                .findFirst();
+    }
+
+    /** Returns the tags of the first placement that has enough servers for the replicas, but not within one site. */
+    public Optional<List<String>> findSpreadingTags(int replicas) {
+        return topology.placements().stream()
+                .filter(p -> spreadsOverSites(p, replicas))
+                .min(Comparator.comparing(p -> p.name().text()))
+                .map(Placement::tags);
+    }
+
+    private boolean spreadsOverSites(Placement placement, int replicas) {
+        SortedMap<SiteName, Long> sites = cluster.servers().stream()
+                .filter(s -> s.declaredSite() != null && Tag.matches(s.tags(), placement.tags()))
+                .collect(Collectors.groupingBy(ServerModel::declaredSite, TreeMap::new, Collectors.counting()));
+        return sites.values().stream().allMatch(n -> n < replicas)
+                && sites.values().stream().mapToLong(n -> n).sum() >= replicas;
+    }
+
+    /** Returns the options of {@code nats stream edit} that set the given placement tags. */
+    public static String toTagOptions(List<String> tags) {
+        return tags.stream().map(t -> "--tag=" + DisplayedArgument.quote(t)).collect(Collectors.joining(" "));
+    }
+}

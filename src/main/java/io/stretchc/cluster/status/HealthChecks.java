@@ -1,0 +1,137 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs all health checks on a snapshot. {@code status}, {@code verify}, the metrics and the end of each plan share this
+ * one list of checks, and differ only in how they present the results; see the package documentation.
+ *
+ * <p>To add a check:
+ *
+ * <ol>
+ *   <li>Write a static method in the {@code *Checks} class for its subject, and add it to {@link #CLUSTER_CHECKS} or
+ *       {@link #STREAM_CHECKS}. Ask {@link MembershipView} whether a member is reachable or current; the flags that
+ *       leaders report are stale for minutes after a crash. If the snapshot lacks a value, add it to the records in
+ *       {@code cluster.snapshot}, read it in {@code cluster.observe}, and describe it in {@code snapshot.schema.json}.
+ *   <li>Report to {@link FindingCollector} with a {@link ProblemKind}. A new kind needs a wire name, a position in the
+ *       order of severity, and an entry in {@code status.schema.json}.
+ *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
+ *       src/docs/codes}, whose last section is the remedy. Its category decides whether plans must establish it; also
+ *       review {@link Invariant#canBeTransient} and {@link Expectation}.
+ *   <li>Add a case to {@code HealthChecksTest}.
+ * </ol>
+ */
+public final class HealthChecks {
+    private interface ClusterCheck {
+        void run(CheckContext context, FindingCollector findings);
+    }
+
+    private interface StreamCheck {
+        void run(CheckContext context, StreamState stream, FindingCollector findings);
+    }
+
+    /** Run once for each snapshot. */
+    private static final List<ClusterCheck> CLUSTER_CHECKS = List.of(
+            MetaChecks::checkMetaGroup,
+            ServerChecks::checkPresence,
+            ServerChecks::checkVersions,
+            ServerChecks::checkTags,
+            ServerChecks::checkConfigurations,
+            ServerChecks::checkStorage,
+            ServerChecks::checkAccountLimits,
+            ServerChecks::checkRaftGroupCount,
+            LinkChecks::checkRoutes,
+            LinkChecks::checkGateways,
+            LinkChecks::checkLeafNodes,
+            LinkChecks::checkCertificates,
+            StreamChecks::checkDeclaredStreamsExist);
+
+    /** Run for each stream that has a replica on a reachable server. */
+    private static final List<StreamCheck> STREAM_CHECKS = List.of(
+            StreamChecks::checkListed,
+            StreamChecks::checkLeader,
+            StreamChecks::checkReplicaCount,
+            StreamChecks::checkFormerMembers,
+            StreamChecks::checkUnreachableReplicas,
+            StreamChecks::checkLaggingReplicas,
+            StreamChecks::checkApiLevels,
+            StreamChecks::checkLimits,
+            ThresholdChecks::checkThresholds,
+            ReplicaChecks::checkReplicasMatch,
+            ReplicaChecks::checkOrigins,
+            ReplicaChecks::checkMirrorNotAhead,
+            ConsumerChecks::checkConsumers,
+            PlacementChecks::checkConfiguration,
+            PlacementChecks::checkPlacement,
+            PlacementChecks::checkUniqueTags,
+            PlacementChecks::checkLeaderSite);
+
+    private HealthChecks() {}
+
+    /** Returns the problems, the most severe first. */
+    public static List<Problem> findProblems(CheckContext context) {
+        return runChecks(context).problems().stream().distinct().sorted().toList();
+    }
+
+    /**
+     * Returns at least one finding for each invariant, violations first. Invariants that compare snapshots are included
+     * only if the context has a baseline.
+     */
+    public static List<Finding> evaluateInvariants(CheckContext context) {
+        FindingCollector reported = runChecks(context);
+        var findings = new ArrayList<>(reported.findings());
+        boolean hasUnobservedStreams =
+                reported.problems().stream().anyMatch(p -> p.kind().isInconclusive());
+        String checked = Messages.formatCount(context.membership().responding().size(), "server") + " and "
+                + Messages.formatCount(context.snapshot().streams().size(), "stream") + " checked.";
+        for (Invariant invariant : Invariant.values()) {
+            boolean isApplicable = !invariant.needsBaseline() || context.baseline() != null;
+            if (!isApplicable || reported.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
+                continue;
+            }
+            if (hasUnobservedStreams && invariant.isAboutStreams()) {
+                findings.add(new Finding(
+                        invariant,
+                        "cluster",
+                        Verdict.UNKNOWN,
+                        context.uncertaintyPrefix() + "not every stream was seen."));
+            } else {
+                findings.add(new Finding(invariant, "cluster", Verdict.HOLDS, checked));
+            }
+        }
+        return findings.stream().sorted().toList();
+    }
+
+    /** Returns whether a single snapshot shows a violation that a plan can repair. */
+    public static boolean needsPlan(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        return evaluateInvariants(new CheckContext(topology, snapshot, null, null, ConfigComparison.UNKNOWN)).stream()
+                .anyMatch(f -> f.verdict() == Verdict.BROKEN && f.invariant().isEstablishedByPlans());
+    }
+
+    private static FindingCollector runChecks(CheckContext context) {
+        var findings = new FindingCollector(context);
+        CLUSTER_CHECKS.forEach(check -> check.run(context, findings));
+        for (StreamState stream : context.snapshot().streams()) {
+            int problemsBefore = findings.problems().size();
+            if (StreamChecks.isObserved(context, stream)) {
+                STREAM_CHECKS.forEach(check -> check.run(context, stream, findings));
+            } else {
+                StreamChecks.reportUnobserved(context, stream, findings);
+            }
+            // Advice on spreading replicas would distract from any other problem of the stream.
+            if (findings.problems().size() == problemsBefore) {
+                PlacementChecks.checkSiteSpread(context, stream, findings);
+            }
+        }
+        if (context.baseline() != null) {
+            ServerChecks.compareWithBaseline(context, findings);
+            ReplicaChecks.compareWithBaseline(context, findings);
+        }
+        return findings;
+    }
+}

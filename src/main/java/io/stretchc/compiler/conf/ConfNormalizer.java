@@ -1,0 +1,394 @@
+package io.stretchc.compiler.conf;
+
+import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.platform.template.PackagedText;
+import io.stretchc.release.KnownSettings;
+import io.stretchc.release.KnownVersions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Normalizes a configuration, so that two which nats-server (2.9 to 2.15) treats alike are equal. Each setting gets one
+ * name and one form, lists are sorted, and settings with their default value are dropped.
+ *
+ * <p>The <em>kind</em> of a block, such as {@code cluster} or {@code user}, determines which settings it can have.
+ */
+public final class ConfNormalizer {
+    /**
+     * The canonical name of each setting and synonym, for the kinds of blocks that {@link KnownSettings} does not list.
+     */
+    private static final Map<String, Map<String, String>> SYNONYMS =
+            parseSynonyms(PackagedText.readTable("release/synonyms.txt"));
+
+    /** The kind of a block, by {@code parentKind.name}; the name {@code *} matches any. */
+    private static final Map<String, String> BLOCK_KINDS = parsePairs(PackagedText.readTable("release/blocks.txt"));
+
+    /** The default values of nats-server, by {@code kind.name}. */
+    private static final Map<String, String> DEFAULTS = parsePairs(PackagedText.readTable("release/defaults.txt"));
+
+    private static final Pattern DURATION_SETTING = Pattern.compile(
+            ".*(interval|deadline|duration|period|timeout|delay|wait|backoff|threshold|reconnect|expires)");
+
+    /** Lists that may be written as a single string. */
+    private static final Set<String> LIST_SETTINGS = Set.of("server_tags", "urls", "routes");
+
+    private static final Set<String> ORDERED_LISTS = Set.of("cipher_suites", "curve_preferences");
+
+    private static final Set<String> LISTENER_BLOCKS =
+            Set.of("top", "cluster", "leafnodes", "gateway", "websocket", "mqtt");
+
+    private static final Set<String> IGNORED_IF_EMPTY =
+            Set.of("accounts", "authorization", "leafnodes", "mappings", "mqtt", "websocket");
+
+    /** Settings for inbound leaf nodes, which have no effect if {@code leafnodes} only has remotes (2.9 to 2.15). */
+    private static final List<String> LEAF_LISTENER_SETTINGS = List.of("advertise", "no_advertise", "min_version");
+
+    private static final String ANY_HOST = "0.0.0.0";
+
+    private ConfNormalizer() {}
+
+    /** Normalizes the configuration of a server. */
+    public static ConfBlock normalize(ConfBlock configuration) {
+        return normalizeBlock(configuration, "top");
+    }
+
+    /** Formats a duration in nanoseconds, as JetStream reports it, in its largest exact unit. */
+    public static Object formatNanos(long nanos) {
+        return ConfNumbers.normalizeDuration(nanos / 1e9);
+    }
+
+    private static ConfBlock normalizeBlock(ConfBlock raw, String kind) {
+        var block = new ConfBlock();
+        boolean hasKnownNames = SYNONYMS.containsKey(kind) || KnownSettings.isBlockListed(kind);
+        raw.forEach((written, value) -> {
+            String lowerCase = hasKnownNames ? written.toLowerCase(Locale.ROOT) : written;
+            boolean isSetting = KnownSettings.isBlockListed(kind)
+                    ? KnownSettings.has(kind, lowerCase, KnownVersions.newest())
+                    : hasKnownNames && lowerCase.equals(written);
+            if ((hasKnownNames || kind.equals("accounts")) && raw.isReferenced(written) && !isSetting) {
+                return; // It only defines a variable.
+            }
+            String name = SYNONYMS.getOrDefault(kind, Map.of())
+                    .getOrDefault(lowerCase, KnownSettings.canonicalName(kind, lowerCase));
+            Object normalized = normalizeValue(value, kind, name);
+            String defaultValue = DEFAULTS.get(kind + "." + name);
+            if (normalized != null && (defaultValue == null || !defaultValue.equals(normalized.toString()))) {
+                block.put(name, normalized, raw.location(written));
+            }
+        });
+        if (LISTENER_BLOCKS.contains(kind)) {
+            normalizeListenAddress(block, kind);
+        }
+        if (kind.equals("cluster")) {
+            dropUnusedRouteCredentials(block);
+        }
+        if (kind.equals("top")) {
+            block.entrySet()
+                    .removeIf(e -> IGNORED_IF_EMPTY.contains(e.getKey())
+                            && e.getValue() instanceof ConfBlock nested
+                            && nested.isEmpty());
+            normalizeGateway(block);
+            normalizeStoreDirectory(block);
+            normalizeSingleUser(block.block("authorization"));
+            normalizeMonitoring(block, "http");
+            normalizeMonitoring(block, "https");
+        }
+        return block;
+    }
+
+    /** Without {@code authorization}, no server asks for the credentials in a route URL. */
+    private static void dropUnusedRouteCredentials(ConfBlock cluster) {
+        List<?> urls = cluster.list("routes");
+        if (!cluster.containsKey("authorization")
+                && urls.stream().anyMatch(url -> url.toString().contains("@"))) {
+            List<?> withoutCredentials = urls.stream()
+                    .map(url -> url.toString().replaceFirst("//[^/@]*@", "//"))
+                    .sorted()
+                    .toList();
+            cluster.put("routes", withoutCredentials, cluster.location("routes"));
+        }
+    }
+
+    /** Returns null for a value that means the same as an absent setting. */
+    private static @Nullable Object normalizeValue(Object value, String kind, String name) {
+        String inner = BLOCK_KINDS.getOrDefault(kind + "." + name, BLOCK_KINDS.getOrDefault(kind + ".*", ""));
+        if (inner.equals("jetstream") || inner.equals("account_jetstream")) {
+            return normalizeJetStream(value, inner);
+        }
+        String innerOrUnknown = inner.isEmpty() ? "other " + name : inner;
+        if (value instanceof ConfBlock nested) {
+            return switch (inner) {
+                case "permissions" -> normalizePermissions(nested);
+                case "mappings" -> normalizeMappings(nested);
+                case "tls" -> normalizeTls(nested, kind);
+                default -> normalizeBlock(nested, innerOrUnknown);
+            };
+        }
+        if (value instanceof List<?> list) {
+            String itemKind = name.equals("urls") ? kind : innerOrUnknown;
+            return list.isEmpty() ? null : normalizeList(list, itemKind, name);
+        }
+        if (name.equals("include")) {
+            // The path is relative to the including file, which need not be that of the server.
+            return value.toString().replaceAll("(?<=^|, )(\\.\\.?/)+", "");
+        }
+        if (LIST_SETTINGS.contains(name) && value instanceof String) {
+            return normalizeList(List.of(value), kind, name);
+        }
+        Object scalar = DURATION_SETTING.matcher(name).matches() ? ConfNumbers.normalizeDuration(value) : value;
+        return kind.equals("jetstream") || kind.equals("account_jetstream")
+                ? ConfNumbers.parseStorageSize(scalar)
+                : scalar;
+    }
+
+    private static List<Object> normalizeList(List<?> list, String kind, String name) {
+        var items = new ArrayList<Object>();
+        for (Object item : list) {
+            Object normalized = item instanceof ConfBlock nested ? normalizeBlock(nested, kind) : item;
+            if (normalized instanceof String text) {
+                normalized = switch (name) {
+                    case "server_tags" -> text.toLowerCase(Locale.ROOT).trim();
+                    case "routes" -> withNatsScheme(text, "nats-route://");
+                    case "urls" -> kind.equals("other") ? withNatsScheme(text, "nats-gateway://") : text;
+                    default -> text;
+                };
+            }
+            items.add(normalized);
+        }
+        if (ORDERED_LISTS.contains(name)) {
+            return items;
+        }
+        if (name.equals("gateways")) {
+            return lastOfEachName(items);
+        }
+        return items.stream()
+                .filter(i -> !(name.equals("server_tags") && i.equals("")))
+                .sorted(Comparator.comparing(String::valueOf))
+                .distinct()
+                .toList();
+    }
+
+    /** Replaces {@code tls://} or the given scheme with {@code nats://}, which means the same. */
+    private static String withNatsScheme(String address, String scheme) {
+        String other = address.startsWith("tls://") ? "tls://" : scheme;
+        return address.startsWith(other) ? "nats://" + address.substring(other.length()) : address;
+    }
+
+    /** nats-server uses the last of several gateways with the same name (2.9 to 2.15). */
+    private static List<Object> lastOfEachName(List<Object> gateways) {
+        var last = new TreeMap<String, Object>();
+        gateways.forEach(
+                g -> last.put(g instanceof ConfBlock nested ? String.valueOf(nested.get("name")) : g.toString(), g));
+        return List.copyOf(last.values());
+    }
+
+    /** Names an unnamed cluster after its gateway, and drops the gateway to itself, as nats-server does. */
+    private static void normalizeGateway(ConfBlock block) {
+        ConfBlock gateway = block.block("gateway");
+        Object name = gateway.get("name");
+        if (name == null) {
+            return;
+        }
+        if (block.get("cluster") instanceof ConfBlock cluster && !cluster.containsKey("name")) {
+            cluster.put("name", name, gateway.location("name"));
+        }
+        if (gateway.get("gateways") instanceof List<?> all) {
+            var others = new ArrayList<Object>(all);
+            others.removeIf(g -> g instanceof ConfBlock other && name.equals(other.get("name")));
+            for (Object other : others) {
+                if (other instanceof ConfBlock remote && gateway.block("tls").equals(remote.get("tls"))) {
+                    remote.remove("tls"); // A remote inherits the TLS of the gateway.
+                }
+            }
+            gateway.put("gateways", others, gateway.location("gateways"));
+        }
+    }
+
+    /** Moves a top-level {@code store_dir} into the {@code jetstream} block. */
+    private static void normalizeStoreDirectory(ConfBlock block) {
+        if (block.get("jetstream") instanceof ConfBlock jetstream) {
+            Location location = block.location("store_dir");
+            Object directory = block.remove("store_dir");
+            if (directory != null) {
+                jetstream.put("store_dir", directory, location);
+            }
+        }
+    }
+
+    /** JetStream of a server or account is a word, a boolean or a block. Returns null if it is disabled. */
+    private static @Nullable Object normalizeJetStream(Object value, String kind) {
+        if (value instanceof ConfBlock nested) {
+            ConfBlock normalized = normalizeBlock(nested, kind);
+            return Boolean.FALSE.equals(normalized.get("enabled")) ? null : normalized;
+        }
+        boolean enabled =
+                Boolean.TRUE.equals(value) || List.of("enabled", "enable").contains(value);
+        return enabled ? new ConfBlock() : null;
+    }
+
+    /** A subject or a list of subjects is short for {@code allow}. */
+    private static ConfBlock normalizePermissions(ConfBlock raw) {
+        ConfBlock block = normalizeBlock(raw, "permissions");
+        for (String name : List.of("publish", "subscribe")) {
+            Location location = block.location(name);
+            Object value = block.remove(name);
+            ConfBlock allowDeny = value instanceof ConfBlock nested ? nested : new ConfBlock();
+            if (value != null && value != allowDeny) {
+                allowDeny.put("allow", value, location);
+            }
+            allowDeny.replaceAll((subjects, v) -> v instanceof List<?> ? v : List.of(v));
+            if (!allowDeny.isEmpty()) {
+                block.put(name, allowDeny, location);
+            }
+        }
+        return block;
+    }
+
+    /**
+     * Turns each mapping into a sorted list of destinations, each with its weight unless that is 100, and its cluster.
+     */
+    private static ConfBlock normalizeMappings(ConfBlock raw) {
+        var block = new ConfBlock();
+        raw.forEach((subject, value) -> {
+            var destinations = new ArrayList<String>();
+            for (Object destination : value instanceof List<?> list ? list : List.of(value)) {
+                if (destination instanceof ConfBlock nested) {
+                    ConfBlock normalized = normalizeBlock(nested, "mapping");
+                    String weight = String.valueOf(normalized.get("weight")).replace("%", "");
+                    destinations.add(normalized.get("destination")
+                            + (weight.equals("100") ? "" : " " + weight + "%")
+                            + (normalized.containsKey("cluster") ? " in " + normalized.get("cluster") : ""));
+                } else {
+                    destinations.add(destination.toString());
+                }
+            }
+            block.put(subject, destinations.stream().sorted().toList(), raw.location(subject));
+        });
+        return block;
+    }
+
+    /** Routes and gateways always verify their peer, so {@code verify} has no effect there. */
+    private static ConfBlock normalizeTls(ConfBlock raw, String parentKind) {
+        ConfBlock block = normalizeBlock(raw, "tls");
+        if (parentKind.equals("cluster") || parentKind.equals("gateway")) {
+            block.remove("verify");
+        }
+        return block;
+    }
+
+    /** Combines {@code host}, {@code net} and {@code port} into the one setting {@code listen}. */
+    private static void normalizeListenAddress(ConfBlock block, String kind) {
+        Object listen = block.get("listen");
+        Object host = block.getOrDefault("host", block.get("net"));
+        Object port = block.get("port");
+        if (listen == null && port == null && host == null && !kind.equals("top")) {
+            if (kind.equals("leafnodes")) {
+                LEAF_LISTENER_SETTINGS.forEach(block::remove);
+            }
+            return;
+        }
+        String locatedBy = Stream.of("listen", "port")
+                .filter(block::containsKey)
+                .findFirst()
+                .orElse("host");
+        // `listen` is a port or `host:port`; separate settings override its parts.
+        String address = Objects.toString(listen, "");
+        int colon = address.lastIndexOf(':');
+        String effectiveHost = Objects.toString(host, colon < 1 ? "" : address.substring(0, colon));
+        String effectivePort = Objects.toString(port, address.substring(colon + 1));
+        String normalized =
+                normalizeHost(effectiveHost) + ":" + (effectivePort.isEmpty() ? defaultPort(kind) : effectivePort);
+        block.put("listen", normalized, block.location(locatedBy));
+        List.of("host", "net", "port").forEach(block::remove);
+    }
+
+    private static String normalizeHost(String host) {
+        if (host.isEmpty()) {
+            return ANY_HOST;
+        }
+        boolean bareIpv6 = host.contains(":") && !host.startsWith("[");
+        return bareIpv6 ? "[" + host + "]" : host;
+    }
+
+    private static String defaultPort(String kind) {
+        return switch (kind) {
+            case "top" -> "4222";
+            case "cluster" -> "6222";
+            default -> "";
+        };
+    }
+
+    /** Turns a top-level {@code user} and {@code password} into a list of one user. */
+    private static void normalizeSingleUser(ConfBlock authorization) {
+        if (authorization.containsKey("user")) {
+            var user = new ConfBlock();
+            for (String name : List.of("user", "password")) {
+                Object value = authorization.remove(name);
+                if (value != null) {
+                    user.put(name, value, authorization.location(name));
+                }
+            }
+            authorization.put("users", List.of(user), authorization.location("user"));
+        }
+    }
+
+    /** Reduces a monitoring address to its port, unless its host differs from that of the client listener. */
+    private static void normalizeMonitoring(ConfBlock block, String name) {
+        String portName = name + "_port";
+        String declaredName = block.containsKey(name) ? name : portName;
+        Object value = block.get(declaredName);
+        if (value == null) {
+            return;
+        }
+        Location location = block.location(declaredName);
+        String address = value.toString();
+        int colon = address.lastIndexOf(':');
+        boolean sameHost = colon < 1 || String.valueOf(block.get("listen")).startsWith(address.substring(0, colon + 1));
+        String port = address.substring(colon + 1);
+        boolean portOnly = sameHost && port.matches("\\d{1,5}");
+        block.remove(name);
+        block.remove(portName);
+        if (portOnly) {
+            block.put(portName, Long.valueOf(port), location);
+        } else {
+            block.put(name, address, location);
+        }
+    }
+
+    /**
+     * Parses a table whose lines have a kind of block, followed by settings as {@code canonical=synonym=...}.
+     *
+     * @return for each kind, the canonical name of every spelling
+     */
+    public static Map<String, Map<String, String>> parseSynonyms(String table) {
+        var names = new HashMap<String, Map<String, String>>();
+        for (String line : table.lines().toList()) {
+            String[] words = line.split(" ", -1);
+            Map<String, String> synonyms = names.computeIfAbsent(words[0], k -> new HashMap<>());
+            for (String word : List.of(words).subList(1, words.length)) {
+                List<String> spellings = List.of(word.split("=", -1));
+                spellings.forEach(s -> synonyms.put(s, spellings.get(0)));
+            }
+        }
+        return names;
+    }
+
+    private static Map<String, String> parsePairs(String table) {
+        var pairs = new HashMap<String, String>();
+        String[] words = table.trim().split("\\s+", -1);
+        for (int i = 0; i < words.length; i += 2) {
+            pairs.put(words[i], words[i + 1]);
+        }
+        return pairs;
+    }
+}

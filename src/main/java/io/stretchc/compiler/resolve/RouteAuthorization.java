@@ -1,0 +1,64 @@
+package io.stretchc.compiler.resolve;
+
+import io.stretchc.language.topology.Setting;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authorization of routes ({@code extra.cluster.authorization}) and of gateways ({@code extra.gateway.authorization}).
+ * nats-server requires the credentials from every inbound connection, and takes those for an outbound one from its URL
+ * (2.9 to 2.15). A configuration cannot use a variable inside a URL, so the complete list of URLs is one variable.
+ */
+public final class RouteAuthorization {
+    private RouteAuthorization() {}
+
+    /** Returns the {@code authorization} block of the routes, or null if there is none. */
+    public static Setting.@Nullable Block of(ServerModel server) {
+        return of(server, "cluster");
+    }
+
+    private static Setting.@Nullable Block of(ServerModel server, String block) {
+        return server.extra().block(block).get("authorization") instanceof Setting.Block authorization
+                ? authorization
+                : null;
+    }
+
+    /** Returns the value that the variable must have, with USER and PASSWORD as placeholders. */
+    public static String urlListTemplate(List<?> addresses) {
+        return addresses.stream().map(r -> "nats://USER:PASSWORD@" + r).collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    /** Returns the environment variable with the route URLs, or null unless the route password is a variable. */
+    public static @Nullable String routesVariable(ServerModel server) {
+        return variable(of(server), "ROUTES");
+    }
+
+    /** Describes the manual step on the hosts when the routes change; empty if no variable holds them. */
+    public static Optional<String> describeRouteChange(ClusterModel cluster) {
+        return cluster.servers().stream()
+                .flatMap(s -> Stream.ofNullable(routesVariable(s)))
+                .findFirst()
+                .map(v -> Messages.format("""
+                        The addresses of the routes change. Servers read them from the variable `%s`, which only the hosts have:
+                        first give it the new list, which stands in each compiled configuration, with the login.""", v));
+    }
+
+    /**
+     * Returns the environment variable with the gateway URLs of another cluster, or null unless the gateway password is
+     * a variable.
+     */
+    public static @Nullable String variable(ServerModel server, String cluster) {
+        return variable(of(server, "gateway"), cluster.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"));
+    }
+
+    private static @Nullable String variable(Setting.@Nullable Block authorization, String name) {
+        return authorization != null && authorization.get("password") instanceof Setting.Variable password
+                ? password.name() + "_" + name
+                : null;
+    }
+}

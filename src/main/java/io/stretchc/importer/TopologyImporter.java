@@ -1,0 +1,469 @@
+package io.stretchc.importer;
+
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.conf.YamlText;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Tls;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownSettings;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a topology that compiles to the configurations of running servers. Settings that servers share are declared
+ * once. What the configurations do not state, such as sites and hosts, is guessed, and the header comment says so.
+ * Cluster-wide settings are taken from the first server.
+ */
+public final class TopologyImporter {
+    private static final ServerVersion DEFAULT_VERSION = new ServerVersion(2, 12, 15);
+    private static final String ACCOUNTS_FILE = "accounts.conf";
+    private static final String DEFAULT_OPERATOR_FILE = "operator.conf";
+    private static final String HEADER_COMMENT = "# head";
+    private static final int MAX_LISTED_NAMES = 5;
+
+    /** The top-level settings that the topology groups under {@code operator}. */
+    private static final List<String> OPERATOR_SETTINGS =
+            List.of("operator", "trusted_keys", "system_account", "resolver", "resolver_preload", "resolver_tls");
+
+    /** A flag in the topology, whereas nats-server also accepts a delay. */
+    private static final String HANDSHAKE_FIRST = "handshake_first";
+
+    private static final List<String> TLS_KEYS =
+            List.of("cert_file", "key_file", "ca_file", "verify", "verify_and_map", "timeout", HANDSHAKE_FIRST);
+
+    /** The keys of the topology from which the compiler writes tags such as {@code dc:paris}. */
+    private static final List<String> LOCATION_KEYS = List.of("dc", "region");
+
+    private static final Set<String> HUB_SETTINGS = Set.of("urls", "account", "credentials");
+
+    private final ServerVersion version;
+    private final boolean isVersionKnown;
+    private final List<ServerConf> servers;
+    private final ServerConf firstServer;
+    private final SiteGuess siteGuess;
+    private final SecretRegistry secrets;
+
+    /** True for the pods of Kubernetes. */
+    private final boolean isNameFromEnvironment;
+
+    /** The lines of the header comment that ask the user to review something. */
+    private final List<String> notes = new ArrayList<>();
+
+    private TopologyImporter(List<ServerConf> servers, @Nullable ServerVersion version) {
+        this.version = version == null ? DEFAULT_VERSION : version;
+        this.isVersionKnown = version != null;
+        this.servers = servers;
+        this.firstServer = servers.get(0);
+        this.siteGuess = SiteGuess.of(servers);
+        Location nameLocation = firstServer.settings().location("server_name");
+        this.isNameFromEnvironment = nameLocation != null && nameLocation.fromEnvironment();
+        this.secrets = new SecretRegistry(
+                firstServer.isReported() || isNameFromEnvironment
+                        ? SecretRegistry.Storage.ENVIRONMENT
+                        : SecretRegistry.Storage.FILES);
+    }
+
+    /**
+     * The result of an import.
+     *
+     * @param text the topology as YAML
+     * @param secrets the secrets that it refers to, by name
+     * @param unreported the keys that the user must complete, each with what servers do not report about it
+     */
+    public record Imported(String text, SortedMap<String, Secret> secrets, SortedMap<String, String> unreported) {}
+
+    /**
+     * Imports one cluster.
+     *
+     * @param servers its servers, at least one
+     * @param version the version that they run; null if it is unknown, in which case 2.12.15 is assumed
+     * @param streams its streams; empty if they are unknown
+     */
+    public static Imported importCluster(
+            List<ServerConf> servers, @Nullable ServerVersion version, List<StreamConf> streams) {
+        var importer = new TopologyImporter(servers, version);
+        String text = YamlText.of(importer.buildTopology(streams));
+        return new Imported(text, importer.secrets.secretsByName(), importer.findUnreportedKeys());
+    }
+
+    /** Returns the distinct cluster names of the servers. */
+    public static List<String> clusterNames(List<ServerConf> servers) {
+        return servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.cluster()))
+                .distinct()
+                .toList();
+    }
+
+    private YamlMap buildTopology(List<StreamConf> streams) {
+        // The header comes first, but its text depends on everything else.
+        var topology = new YamlMap().add(HEADER_COMMENT, "").add("format", 1).add("cluster", importClusterSettings());
+        addServers(topology);
+        topology.add("tls", importTls());
+        addGateway(topology);
+        addAccess(topology);
+        var streamImporter = new StreamImporter(siteGuess);
+        List<YamlMap> importedStreams = streamImporter.importStreams(streams);
+        topology.add("placements", streamImporter.placements()).add("streams", importedStreams);
+        topology.put(HEADER_COMMENT, formatHeader());
+        return topology;
+    }
+
+    private YamlMap importClusterSettings() {
+        ConfBlock jetStream = firstServer.settings().block("jetstream");
+        var cluster = new YamlMap()
+                .add("name", Objects.requireNonNullElse(firstServer.cluster(), "NATS"))
+                .add("domain", jetStream.text("domain"))
+                .add("server_version", version.toString());
+        String uniquePrefix = jetStream.text("unique_tag");
+        if (uniquePrefix == null) {
+            return cluster.add("unique_value", "none");
+        }
+        if (!uniquePrefix.equals("unique:")) {
+            cluster.put("unique_tag", uniquePrefix);
+        }
+        if (!servers.stream().allMatch(server -> hasTag(server, uniquePrefix + server.name()))) {
+            cluster.put("unique_value", "tags");
+        }
+        return cluster;
+    }
+
+    private static boolean hasTag(ServerConf server, String tag) {
+        return server.settings().list("server_tags").stream()
+                .anyMatch(t -> t.toString().equalsIgnoreCase(tag));
+    }
+
+    private String formatHeader() {
+        String count = servers.size() == 1 ? "one server" : servers.size() + " servers";
+        String source = firstServer.isReported() ? "the reports of " : "the configurations of ";
+        var lines = new ArrayList<>(List.of(
+                "Made by `stretchc import` from " + source + count + ". Review it, then:",
+                "`stretchc validate` checks it, and `stretchc diff` compares it with what runs."));
+        if (firstServer.isReported()) {
+            lines.add("Servers do not report all settings. Complete "
+                    + String.join(", ", findUnreportedKeys().keySet()) + ".");
+        } else if (!isVersionKnown) {
+            lines.add("The configurations do not say which release runs: check `server_version`.");
+        }
+        lines.addAll(notes);
+        return String.join("\n", lines);
+    }
+
+    /** Returns what servers (2.9 to 2.15) do not report, by topology key. Empty for an import from files. */
+    private SortedMap<String, String> findUnreportedKeys() {
+        var unreported = new TreeMap<String, String>();
+        if (!firstServer.isReported()) {
+            return unreported;
+        }
+        ConfBlock conf = firstServer.settings();
+        if (conf.containsKey("operator")) {
+            unreported.put("operator", "the file with the operator, the system account and the resolver");
+        } else {
+            unreported.put("accounts", "users with their permissions; limits, imports, exports and mappings");
+        }
+        Map.of("cluster", "routes", "gateway", "gateways", "leafnodes", "leaf nodes")
+                .forEach((block, connections) -> {
+                    if (conf.containsKey(block)) {
+                        unreported.put("defaults.extra." + block, "the login of " + connections + ", if they have one");
+                    }
+                });
+        conf.visit((parent, name, value) -> {
+            if (name.equals("tls") && value instanceof ConfBlock) {
+                unreported.put("tls", "the certificate files");
+            }
+        });
+        unreported.put("defaults.extra", "logging, and other settings that the configurations contain");
+        return unreported;
+    }
+
+    /** Adds {@code defaults} and {@code sites}. */
+    private void addServers(YamlMap topology) {
+        ConfBlock conf = firstServer.settings();
+        var hosts = new HostGuesser(servers);
+        boolean hasClusterBlock = !isSingleServer() || !conf.containsKey("jetstream");
+        boolean hasHubs = !importHubs().isEmpty();
+        String uniquePrefix = Objects.requireNonNullElse(conf.block("jetstream").text("unique_tag"), "");
+        var serverImporter = new ServerImporter(version, hasClusterBlock, hasHubs, uniquePrefix, hosts, secrets);
+
+        var settingsByServer = new LinkedHashMap<String, YamlMap>();
+        servers.forEach(server -> settingsByServer.put(server.name(), serverImporter.importServer(server)));
+        addSecretIncludes(settingsByServer);
+        topology.add("defaults", CommonSettings.extract(List.copyOf(settingsByServer.values())));
+        var sites = new ArrayList<YamlMap>();
+        siteGuess.sites().forEach((name, members) -> sites.add(importSite(name, members, settingsByServer)));
+        topology.add("sites", sites);
+        addServerNotes(hosts);
+    }
+
+    private boolean isSingleServer() {
+        return servers.size() == 1 && !firstServer.settings().containsKey("gateway");
+    }
+
+    private void addServerNotes(HostGuesser hosts) {
+        if (isSingleServer() && !firstServer.routes().isEmpty()) {
+            notes.add("Servers: the routes lead to " + abbreviate(firstServer.routes())
+                    + ". Import the configurations of all servers together.");
+        }
+        List<String> withPublishedPort = servers.stream()
+                .filter(server -> hosts.findPublishedPort(server) != null)
+                .map(ServerConf::name)
+                .toList();
+        if (!withPublishedPort.isEmpty()) {
+            notes.add("Ports: the routes lead to another port than that on which " + abbreviate(withPublishedPort)
+                    + " listen, as with containers. `ports.cluster` is that of the routes.");
+        }
+        boolean shareOneFile =
+                servers.size() > 1 && servers.stream().allMatch(s -> s.file().equals(firstServer.file()));
+        if (shareOneFile && isNameFromEnvironment) {
+            notes.add("Servers: those that the routes lead to; `server_name` comes from the environment.");
+        }
+        notes.add("Sites: " + siteGuess.reason());
+        if (!hosts.guessedServers().isEmpty()) {
+            notes.add("Hosts: those of " + abbreviate(hosts.guessedServers()) + " are a guess from the routes.");
+        }
+        if (!servers.stream().allMatch(ServerConf::hasExplicitName)) {
+            notes.add("Names: a server without `server_name` has the name of its file.");
+        }
+    }
+
+    private static YamlMap importSite(String name, List<ServerConf> members, Map<String, YamlMap> settingsByServer) {
+        List<YamlMap> memberSettings = members.stream()
+                .map(member -> Objects.requireNonNull(settingsByServer.get(member.name())))
+                .toList();
+        YamlMap defaults = CommonSettings.extract(memberSettings);
+        var site = new YamlMap().add("name", name);
+        moveLocationTags(members.size() == 1 ? memberSettings.get(0) : defaults, site);
+        var siteServers = new ArrayList<YamlMap>();
+        for (int i = 0; i < members.size(); i++) {
+            var server = new YamlMap().add("name", members.get(i).name());
+            moveLocationTags(memberSettings.get(i), server);
+            server.putAll(memberSettings.get(i));
+            siteServers.add(server);
+        }
+        return site.add("defaults", defaults).add("servers", siteServers);
+    }
+
+    /** Removes a single {@code dc:} or {@code region:} tag from the settings, and adds it as a key to the target. */
+    private static void moveLocationTags(YamlMap settings, YamlMap target) {
+        for (String key : LOCATION_KEYS) {
+            List<?> tags = CommonSettings.tagsOf(settings);
+            List<?> matching = tags.stream()
+                    .filter(tag -> tag.toString().matches(key + ":.+"))
+                    .toList();
+            if (matching.size() == 1) {
+                settings.remove("tags");
+                settings.add(
+                        "tags",
+                        tags.stream().filter(tag -> !matching.contains(tag)).toList());
+                target.put(key, matching.get(0).toString().substring(key.length() + 1));
+            }
+        }
+    }
+
+    /**
+     * The secrets that a server must include.
+     *
+     * @param needsRouteUrls whether the URLs of its routes contain credentials
+     */
+    private record RequiredSecrets(Set<String> variables, boolean needsRouteUrls) {
+        boolean isEmpty() {
+            return variables.isEmpty() && !needsRouteUrls;
+        }
+    }
+
+    /** Makes each server include the secrets that it refers to. If all need the same ones, they share one file. */
+    private void addSecretIncludes(Map<String, YamlMap> settingsByServer) {
+        boolean hasRouteCredentials = secrets.usesFiles() && SecretFiles.findRouteCredentials(servers) != null;
+        Function<YamlMap, RequiredSecrets> requiredBy = settings -> new RequiredSecrets(
+                secrets.findVariablesToInclude(settings), hasRouteCredentials && hasRouteAuthorization(settings));
+        boolean allNeedTheSame =
+                settingsByServer.values().stream().map(requiredBy).distinct().count() == 1;
+        String file = SecretRegistry.DIRECTORY + (allNeedTheSame ? "servers" : "{server}") + ".conf";
+        for (YamlMap settings : settingsByServer.values()) {
+            if (!requiredBy.apply(settings).isEmpty()) {
+                settings.child("extra").put("include", file);
+            }
+        }
+    }
+
+    private static boolean hasRouteAuthorization(YamlMap settings) {
+        return settings.get("extra") instanceof YamlMap extra
+                && extra.get("cluster") instanceof YamlMap cluster
+                && cluster.containsKey("authorization");
+    }
+
+    /** Imports the TLS settings for each kind of connection from the first server that has any. */
+    private YamlMap importTls() {
+        var tlsByKind = new YamlMap();
+        for (String kind : Tls.KINDS) {
+            for (ServerConf server : servers) {
+                ConfBlock listener = switch (kind) {
+                    case "client" -> server.settings();
+                    case "leaf" -> server.settings().block("leafnodes");
+                    default -> server.settings().block(kind);
+                };
+                if (listener.get("tls") instanceof ConfBlock tls) {
+                    tlsByKind.putIfNotNull(kind, importTlsBlock(tls, server, kind));
+                    break;
+                }
+            }
+        }
+        return tlsByKind;
+    }
+
+    /** Returns null for a block without a certificate and key, which the topology requires. */
+    private @Nullable YamlMap importTlsBlock(ConfBlock tls, ServerConf server, String secretOwner) {
+        if (!tls.containsKey("cert_file") || !tls.containsKey("key_file")) {
+            return null;
+        }
+        var settings = new YamlMap();
+        List<String> keys = TLS_KEYS.stream()
+                .filter(key -> !key.equals(HANDSHAKE_FIRST) || tls.get(key) instanceof Boolean)
+                .toList();
+        for (String key : keys) {
+            Object value = tls.get(key);
+            settings.putIfNotNull(key, value instanceof String text ? server.insertPlaceholder(text) : value);
+        }
+        var extraSettings = ExtraSettings.forServer(secrets, server);
+        for (String name : tls.keySet()) {
+            if (!keys.contains(name) && KnownSettings.has("tls", name, version)) {
+                settings.child("extra").putIfNotNull(name, extraSettings.convert(tls, name, secretOwner));
+            }
+        }
+        return settings;
+    }
+
+    private void addGateway(YamlMap topology) {
+        ConfBlock conf = firstServer.settings().block("gateway");
+        if (conf.isEmpty()) {
+            return;
+        }
+        YamlMap gateway = topology.child("gateway");
+        gateway.putIfNotNull("reject_unknown_cluster", conf.get("reject_unknown_cluster"));
+        if (conf.get("gateways") instanceof List<?> remotes) {
+            var clusters = new ArrayList<YamlMap>();
+            for (Object item : remotes) {
+                if (item instanceof ConfBlock remote && remote.get("urls") instanceof List<?> urls) {
+                    clusters.add(new YamlMap()
+                            .add("name", String.valueOf(remote.get("name")))
+                            .add("hosts", ServerConf.addressesOf(urls))
+                            .add("tls", importTlsBlock(remote.block("tls"), firstServer, "gateway")));
+                }
+            }
+            gateway.put("clusters", clusters);
+        }
+    }
+
+    /** Adds either the operator, or the accounts and what refers to them. */
+    private void addAccess(YamlMap topology) {
+        ConfBlock conf = firstServer.settings();
+        YamlMap inlineOperator = importInlineOperator(conf);
+        if (!inlineOperator.isEmpty()) {
+            topology.child("operator").put("extra", inlineOperator);
+            return;
+        }
+        String operatorFile = findOperatorFile(conf);
+        if (operatorFile != null) {
+            topology.child("operator").put("include", operatorFile);
+            notes.add("Operator: " + operatorFile
+                    + " must contain `operator`, `system_account` and the resolver. Put it beside accounts.conf.");
+            return;
+        }
+        var confBySite = new LinkedHashMap<String, ConfBlock>();
+        siteGuess
+                .sites()
+                .forEach((site, members) -> confBySite.put(site, members.get(0).settings()));
+        var accountImporter =
+                new AccountImporter(secrets, Objects.requireNonNullElse(firstServer.cluster(), "nats"), confBySite);
+        topology.add("accounts", accountImporter.importAccounts(conf))
+                .add("no_auth_user", conf.text("no_auth_user"))
+                .add("hubs", importHubs());
+        if (firstServer.hasAnonymousLeafAccount()) {
+            Object account = conf.block("leafnodes").block("authorization").get("account");
+            topology.add("leaf_listener", new YamlMap().add("account", account));
+        }
+    }
+
+    /** Returns the operator's settings if they are in the server's own file or in accounts.conf; otherwise none. */
+    private YamlMap importInlineOperator(ConfBlock conf) {
+        var settings = new YamlMap();
+        Location location = findOperatorLocation(conf);
+        if (location != null
+                && (location.file().equals(firstServer.file())
+                        || location.file().endsWith("/" + ACCOUNTS_FILE))) {
+            var extraSettings = ExtraSettings.shared(secrets);
+            OPERATOR_SETTINGS.forEach(
+                    name -> settings.putIfNotNull(name, extraSettings.convert(conf, name, "operator")));
+        }
+        return settings;
+    }
+
+    /** Returns the included file that configures the operator, or null if there seems to be no operator. */
+    private static @Nullable String findOperatorFile(ConfBlock conf) {
+        Location location = findOperatorLocation(conf);
+        if (location != null) {
+            return location.file().substring(location.file().lastIndexOf('/') + 1);
+        }
+        if (conf.containsKey("operator")) {
+            return DEFAULT_OPERATOR_FILE; // reported by the server, so there is no location
+        }
+        // Without any accounts, a single include that could not be read most likely holds the operator.
+        boolean hasAccounts = conf.containsKey("accounts") || conf.containsKey("authorization");
+        String missingIncludes = conf.text("include");
+        boolean isSingleOtherFile = missingIncludes != null
+                && !missingIncludes.contains(ServerConf.INCLUDE_SEPARATOR)
+                && !missingIncludes.endsWith(ACCOUNTS_FILE);
+        return !hasAccounts && isSingleOtherFile ? missingIncludes : null;
+    }
+
+    private static @Nullable Location findOperatorLocation(ConfBlock conf) {
+        return conf.location(conf.containsKey("operator") ? "operator" : "resolver");
+    }
+
+    /** Imports the leaf node remotes as hubs. Returns none if the servers differ, or if a remote is too complex. */
+    private List<YamlMap> importHubs() {
+        ConfBlock conf = firstServer.settings();
+        // A hub must name an account of the topology, which has none in operator mode.
+        if (conf.containsKey("operator") || conf.containsKey("resolver")) {
+            return List.of();
+        }
+        List<?> remotes = conf.block("leafnodes").list("remotes");
+        if (!servers.stream()
+                .allMatch(s -> remotes.equals(s.settings().block("leafnodes").get("remotes")))) {
+            return List.of();
+        }
+        var hubs = new ArrayList<YamlMap>();
+        for (Object item : remotes) {
+            if (!(item instanceof ConfBlock remote) || !isExpressibleAsHub(remote)) {
+                return List.of();
+            }
+            hubs.add(new YamlMap()
+                    .add("account", remote.text("account"))
+                    .add("urls", remote.get("urls"))
+                    .add("creds_file", remote.text("credentials")));
+        }
+        return hubs;
+    }
+
+    /** A hub has an account, URLs without credentials or a path, and at most a credentials file besides. */
+    private static boolean isExpressibleAsHub(ConfBlock remote) {
+        return HUB_SETTINGS.containsAll(remote.keySet())
+                && remote.containsKey("account")
+                && remote.get("urls") instanceof List<?> urls
+                && urls.stream().allMatch(url -> url.toString().matches("[a-z-]+://[^/@]+/?"));
+    }
+
+    private static String abbreviate(Collection<String> names) {
+        return Messages.joinAbbreviated(names, MAX_LISTED_NAMES, MAX_LISTED_NAMES);
+    }
+}

@@ -1,0 +1,130 @@
+package io.stretchc.nats;
+
+import io.nats.client.Connection;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.JetStreamOptions;
+import io.nats.client.JetStreamSubscription;
+import io.nats.client.Message;
+import io.nats.client.PullSubscribeOptions;
+import io.nats.client.api.ConsumerInfo;
+import io.nats.client.api.StreamInfo;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The JetStream API of one account, with retries, because a cluster does not respond during elections. */
+public record JetStreamClient(Connection connection, String apiPrefix) {
+    private static final Logger LOG = LoggerFactory.getLogger(JetStreamClient.class);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
+    private static final long RETRY_PAUSE_MILLIS = 300;
+    private static final int FIRST_SERVER_ERROR_STATUS = 500;
+
+    /** Returns the name of the connected cluster; empty for a standalone server. */
+    public String clusterName() {
+        String name = connection.getServerInfo().getCluster();
+        return name == null ? "" : name;
+    }
+
+    /** Returns the payload of a message as UTF-8. */
+    public static String payloadText(Message message) {
+        return new String(message.getData(), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the subject of an API request, such as {@code STREAM.INFO.ORDERS}, with the account's prefix. */
+    public String apiSubject(String endpoint) {
+        return apiPrefix + "." + endpoint;
+    }
+
+    public JetStreamManagement management() throws IOException {
+        return connection.jetStreamManagement(options());
+    }
+
+    /** Subscribes to an existing pull consumer. */
+    public JetStreamSubscription subscribe(String stream, String consumer) throws IOException, JetStreamApiException {
+        return connection.jetStream(options()).subscribe(null, PullSubscribeOptions.fastBind(stream, consumer));
+    }
+
+    private JetStreamOptions options() {
+        var options = JetStreamOptions.builder().requestTimeout(REQUEST_TIMEOUT);
+        return (apiPrefix.equals(ConnectionSettings.DEFAULT_API_PREFIX) ? options : options.prefix(apiPrefix)).build();
+    }
+
+    /** Returns the ack floor of a consumer; empty if its leader does not respond. */
+    public OptionalLong ackFloor(String stream, String consumer) {
+        try {
+            ConsumerInfo info = management().getConsumerInfo(stream, consumer);
+            return OptionalLong.of(info.getAckFloor().getStreamSequence());
+        } catch (IOException | JetStreamApiException | IllegalStateException e) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** Requests the state of a stream; empty if it does not exist. */
+    public Optional<StreamInfo> findStream(String name, Duration timeout) throws QueryFault {
+        return retry("The stream " + Messages.quote(name), timeout, () -> {
+            try {
+                return Optional.of(management().getStreamInfo(name));
+            } catch (JetStreamApiException e) {
+                if (e.getApiErrorCode() == ErrorCode.STREAM_NOT_FOUND.number()) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** A call to the client library. */
+    public interface Request<T> {
+        T execute() throws IOException, JetStreamApiException;
+    }
+
+    /**
+     * Repeats a request until it succeeds or the timeout expires. Client errors (4xx) and a missing JetStream fail at
+     * once.
+     *
+     * @param subject the subject of error messages
+     */
+    public <T> T retry(String subject, Duration timeout, Request<T> request) throws QueryFault {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            String reason;
+            try {
+                return request.execute();
+            } catch (JetStreamApiException e) {
+                LOG.debug("{}: error {}/{}", subject, e.getErrorCode(), e.getApiErrorCode());
+                reason = Messages.sanitize(String.valueOf(e.getErrorDescription()));
+                if (e.getErrorCode() < FIRST_SERVER_ERROR_STATUS
+                        || e.getApiErrorCode() == ErrorCode.NOT_ENABLED_FOR_ACCOUNT.number()) {
+                    throw QueryFault.lost(
+                            subject + " was refused by the cluster: " + reason + " (" + e.getApiErrorCode() + ").");
+                }
+            } catch (IOException | IllegalStateException e) {
+                LOG.debug("{}: no reply", subject);
+                reason = "there is no answer";
+            }
+            if (System.nanoTime() > deadline) {
+                throw QueryFault.lost(subject + " is not available: " + reason + ".");
+            }
+            sleep(RETRY_PAUSE_MILLIS, () -> QueryFault.lost("Interrupted while asking the cluster."));
+        }
+    }
+
+    /** Sleeps, and throws the supplied exception if interrupted. */
+    static <E extends Exception> void sleep(long millis, Supplier<E> interrupted) throws E {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            throw Threads.restoreInterrupt(interrupted.get());
+        }
+    }
+}

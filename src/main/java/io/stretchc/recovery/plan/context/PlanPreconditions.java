@@ -1,0 +1,210 @@
+package io.stretchc.recovery.plan.context;
+
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.ANY;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.BRIDGE;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.EVACUATE;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.FALLBACK;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.HOME;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.NO_STREAM_MOVES;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.PURGE;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.READMIT;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RECOVER;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RESTORE;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RETURN;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.UPGRADE;
+
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the cluster is in a state that allows a kind of plan at all. {@link #stages} is the table of all
+ * checks and the kinds of plans to which each applies. Refusals that depend on the choices of a scenario planner, such
+ * as a stream without a destination, come from that planner instead.
+ *
+ * <p>The checks run in stages. The first stage that finds anything ends the search, because later refusals would only
+ * be consequences, or be wrong.
+ */
+public final class PlanPreconditions {
+    /** The kind of plan, as far as it matters to the checks. Most constants are named after a {@link Scenario}. */
+    public enum Purpose {
+        /** The scenario is not chosen yet, so only the checks apply that every diagnosis needs. */
+        ANY,
+        /** A plan in which no stream gets other servers: a refill, or the restore of a site that was never lost. */
+        NO_STREAM_MOVES,
+        RECOVER,
+        BRIDGE,
+        /** The restore of a site under new names. Under its old names, it is a {@link #READMIT}. */
+        RESTORE,
+        RETURN,
+        READMIT,
+        REPLACE,
+        PURGE,
+        FALLBACK,
+        /** Moving streams home, which includes undoing a fallback. */
+        HOME,
+        UPGRADE,
+        /** A change of the topology that restarts no server. */
+        CONVERGE,
+        CONVERGE_WITH_RESTARTS,
+        EVACUATE
+    }
+
+    private record Check(Supplier<List<Refusal>> findRefusals, Set<Purpose> appliesTo) {}
+
+    private final Purpose purpose;
+    private final SnapshotPreconditions snapshot;
+    private final MetaGroupPreconditions metaGroup;
+    private final StreamPreconditions streams;
+    private final RejoinPreconditions rejoin;
+
+    private PlanPreconditions(
+            Purpose purpose,
+            PlanningContext context,
+            List<StreamId> selectedStreams,
+            ReturningServers returningServers,
+            @Nullable Readmission readmission) {
+        this.purpose = purpose;
+        snapshot = new SnapshotPreconditions(purpose, context);
+        metaGroup = new MetaGroupPreconditions(purpose, context, returningServers);
+        streams = new StreamPreconditions(context, selectedStreams);
+        rejoin = new RejoinPreconditions(purpose, context, returningServers, readmission);
+    }
+
+    /** Returns the reasons why there can be no plan of this kind; empty if planning can proceed. */
+    public static List<Refusal> refusals(Purpose purpose, PlanningContext context) {
+        return refusalsForStreams(purpose, context, List.of());
+    }
+
+    /** Checks a plan that is limited to the selected streams, or that covers all streams if the selection is empty. */
+    public static List<Refusal> refusalsForStreams(
+            Purpose purpose, PlanningContext context, List<StreamId> selectedStreams) {
+        return new PlanPreconditions(purpose, context, selectedStreams, ReturningServers.NONE, null).runStages();
+    }
+
+    /** Checks a plan in which a site rejoins, either with its data or under new names. */
+    public static List<Refusal> refusalsForRejoin(
+            Purpose purpose, PlanningContext context, ReturningServers returningServers) {
+        return new PlanPreconditions(purpose, context, List.of(), returningServers, null).runStages();
+    }
+
+    public static List<Refusal> refusalsForReadmission(PlanningContext context, Readmission readmission) {
+        return new PlanPreconditions(READMIT, context, List.of(), readmission.returningServers(), readmission)
+                .runStages();
+    }
+
+    private List<Refusal> runStages() {
+        for (List<Check> stage : stages()) {
+            List<Refusal> refusals = stage.stream()
+                    .filter(check -> check.appliesTo().contains(purpose))
+                    .flatMap(check -> check.findRefusals().get().stream())
+                    .toList();
+            if (!refusals.isEmpty()) {
+                return refusals;
+            }
+        }
+        return List.of();
+    }
+
+    /** Returns all checks. Within a stage, their order is the order in which the operator sees the refusals. */
+    private List<List<Check>> stages() {
+        List<Check> siteExists = List.of(always(snapshot::checkSiteIsKnown));
+        List<Check> rightCluster = List.of(always(snapshot::checkClusterName));
+        List<Check> snapshotIsUsable = List.of(
+                always(snapshot::checkSingleMetaLeader),
+                always(snapshot::checkNoDuplicateNames),
+                always(snapshot::checkNoPartition),
+                exceptFor(snapshot::checkNoUndeclaredServers, ANY, PURGE, CONVERGE, CONVERGE_WITH_RESTARTS),
+                onlyFor(snapshot::checkSomeServerStays, CONVERGE, CONVERGE_WITH_RESTARTS),
+                always(snapshot::checkVersionsAreSupported),
+                exceptFor(snapshot::checkVersionsShareTechnique, ANY, PURGE, UPGRADE),
+                onlyFor(snapshot::checkVersionsKnowSettings, CONVERGE, CONVERGE_WITH_RESTARTS),
+                always(streams::checkNamesAreValid),
+                always(metaGroup::checkJetStreamIsEnabled),
+                always(streams::checkAllAreServed),
+                onlyFor(snapshot::checkServersReportedStreams, ANY));
+        List<Check> streamLeadersAreSound = List.of(
+                exceptFor(streams::checkNoLeaderIsBehind, ANY, NO_STREAM_MOVES, RECOVER, BRIDGE),
+                onlyFor(
+                        streams::checkAllHaveLeaders,
+                        RESTORE,
+                        READMIT,
+                        HOME,
+                        UPGRADE,
+                        CONVERGE,
+                        CONVERGE_WITH_RESTARTS,
+                        EVACUATE));
+        List<Check> serverNamesMatch = List.of(
+                onlyFor(snapshot::checkRunningNamesAreDeclared, UPGRADE),
+                onlyFor(rejoin::checkRequestedServersAreDeclared, READMIT));
+        List<Check> stateFitsScenario = List.of(
+                onlyFor(metaGroup::checkLostSiteIsDown, RECOVER, BRIDGE),
+                onlyFor(streams::checkSelectedStreamsExist, FALLBACK, HOME),
+                onlyFor(metaGroup::checkNoEntireSiteIsDown, FALLBACK),
+                onlyFor(rejoin::checkNoneWasRemovedWhileRunning, RESTORE, RETURN, FALLBACK),
+                exceptFor(
+                        snapshot::checkServersReportedStreams,
+                        ANY,
+                        NO_STREAM_MOVES,
+                        PURGE,
+                        UPGRADE,
+                        CONVERGE,
+                        CONVERGE_WITH_RESTARTS,
+                        EVACUATE),
+                onlyFor(metaGroup::checkSurvivorsExist, RECOVER, BRIDGE, RESTORE, RETURN),
+                exceptFor(metaGroup::checkMembershipIsKnown, ANY, NO_STREAM_MOVES, PURGE),
+                exceptFor(metaGroup::checkLeaderExists, ANY, NO_STREAM_MOVES, RECOVER, BRIDGE, RETURN),
+                onlyFor(rejoin::checkOtherSitesAreMembers, RESTORE, RETURN),
+                onlyFor(rejoin::checkReturningServersAreDeclared, RETURN),
+                onlyFor(
+                        metaGroup::checkOtherMembersAreReachable,
+                        RESTORE,
+                        RETURN,
+                        READMIT,
+                        UPGRADE,
+                        CONVERGE,
+                        CONVERGE_WITH_RESTARTS,
+                        EVACUATE),
+                onlyFor(rejoin::checkReplacementsAreDeclared, RESTORE),
+                onlyFor(rejoin::checkFormerNamesAreDown, RESTORE),
+                exceptFor(rejoin::checkNoStandbysRun, ANY, NO_STREAM_MOVES, RECOVER, BRIDGE, RESTORE, PURGE),
+                onlyFor(rejoin::checkSiteWasNotRemoved, RETURN),
+                onlyFor(rejoin::checkSiteRestoresQuorum, RETURN),
+                onlyFor(rejoin::checkNoneWasReplaced, READMIT),
+                onlyFor(rejoin::checkAdmissionIsNeeded, READMIT),
+                onlyFor(rejoin::checkNoNeededHolderStops, READMIT),
+                onlyFor(rejoin::checkFailoverIsComplete, RESTORE, READMIT),
+                onlyFor(streams::checkTwoReplicaStreamsCanGrow, UPGRADE, CONVERGE_WITH_RESTARTS),
+                onlyFor(streams::checkAllAreFullyReplicated, UPGRADE, CONVERGE, CONVERGE_WITH_RESTARTS, EVACUATE));
+        List<Check> techniqueExists = List.of(
+                onlyFor(rejoin::checkFollowerCanRestart, READMIT),
+                onlyFor(metaGroup::checkQuorumCanBeRestored, RECOVER, BRIDGE));
+        return List.of(
+                siteExists,
+                rightCluster,
+                snapshotIsUsable,
+                streamLeadersAreSound,
+                serverNamesMatch,
+                stateFitsScenario,
+                techniqueExists);
+    }
+
+    private static Check always(Supplier<List<Refusal>> check) {
+        return new Check(check, EnumSet.allOf(Purpose.class));
+    }
+
+    private static Check onlyFor(Supplier<List<Refusal>> check, Purpose first, Purpose... others) {
+        return new Check(check, EnumSet.of(first, others));
+    }
+
+    private static Check exceptFor(Supplier<List<Refusal>> check, Purpose first, Purpose... others) {
+        return new Check(check, EnumSet.complementOf(EnumSet.of(first, others)));
+    }
+}

@@ -1,0 +1,211 @@
+package io.stretchc.recovery.plan.context;
+
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is left of an observed stream. A <i>peer</i> is a server in the stream's Raft group, reachable or not; a
+ * <i>holder</i> is a reachable peer that has a replica.
+ *
+ * @param replicas the number of replicas that it should have: the configured number; if no reachable server has the
+ *     configuration, the declared number or that of its backup; otherwise the number of its known peers
+ * @param groupSize the number of peers from which its quorum is computed
+ * @param holders the reachable peers that have a replica, the one with the highest sequence first
+ * @param messages the number of messages of the first holder
+ * @param lastSequence the last sequence of the first holder
+ * @param requiredBytes the file storage that each replica needs: its {@code max_bytes}, or its size if that is more
+ * @param isDegraded whether a peer is unreachable or has no replica, or there are fewer peers than replicas
+ */
+public record StreamAssessment(
+        StreamId id,
+        StreamState state,
+        int replicas,
+        int groupSize,
+        List<ServerName> holders,
+        long messages,
+        long lastSequence,
+        long requiredBytes,
+        boolean isDegraded) {
+    private static final Comparator<Replica> HIGHEST_SEQUENCE_FIRST =
+            Comparator.comparing(Replica::lastSequence).reversed().thenComparing(Replica::server);
+
+    static StreamAssessment of(StreamState state, PlanningContext context) {
+        List<Member> peers = state.members();
+        List<Replica> held = state.now().replicas().stream()
+                .filter(replica -> context.isReachable(replica.server()) && state.hasMember(replica.server()))
+                .sorted(HIGHEST_SEQUENCE_FIRST)
+                .toList();
+        StreamConfig config = state.config();
+        int replicas = config.replicas() > 0 ? config.replicas() : inferReplicas(state, context);
+        boolean fullyReplicated = !peers.isEmpty() && peers.size() >= replicas && held.size() == peers.size();
+        long messages = held.isEmpty() ? 0 : held.get(0).messages();
+        long lastSequence = held.isEmpty() ? 0 : held.get(0).lastSequence();
+        long requiredBytes =
+                config.isFileStorage() ? Math.max(state.bytes(), config.parsed().maxBytes()) : 0;
+        return new StreamAssessment(
+                StreamId.of(state),
+                state,
+                replicas,
+                Math.max(peers.size(), replicas),
+                held.stream().map(Replica::server).toList(),
+                messages,
+                lastSequence,
+                requiredBytes,
+                !fullyReplicated);
+    }
+
+    private static int inferReplicas(StreamState state, PlanningContext context) {
+        Optional<Backup> backup = Optional.ofNullable(context.input().backups().get(StreamId.of(state)));
+        return context.declaredStreams()
+                .find(state)
+                .map(StreamSpec::replicas)
+                .or(() -> backup.map(Backup::replicas))
+                .orElse(state.members().size());
+    }
+
+    public String account() {
+        return state.account();
+    }
+
+    public String name() {
+        return state.name();
+    }
+
+    /** Names the stream in a sentence, such as "stream `ORDERS` of `PAYMENTS`". */
+    public String label() {
+        return "stream " + Messages.quote(name()) + " of " + Messages.quote(account());
+    }
+
+    /** Returns the placement tags of the observed configuration. */
+    public List<String> tags() {
+        return state.config().placementTags();
+    }
+
+    public @Nullable ServerName leader() {
+        return state.now().leader();
+    }
+
+    /** Returns the size of the largest replica. */
+    public long bytes() {
+        return state.bytes();
+    }
+
+    /** Returns the peers whose names are known, sorted. */
+    public List<ServerName> peers() {
+        return state.members().stream()
+                .flatMap(peer -> Stream.ofNullable(peer.name()))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns whether the group has a peer of which only the id is known. */
+    public boolean hasUnnamedPeer() {
+        return state.members().stream().anyMatch(peer -> peer.name() == null);
+    }
+
+    public LossEntry.Impact impact() {
+        return LossEntry.Impact.of(holders.size(), groupSize);
+    }
+
+    /** Returns whether some replicas are left, but too few to elect a leader. False if {@link #hasNoSurvivor}. */
+    public boolean hasLostQuorum() {
+        return impact() == LossEntry.Impact.ONE_COPY_ALIVE || impact() == LossEntry.Impact.MINORITY_ALIVE;
+    }
+
+    /** Returns whether no reachable server has a replica. */
+    public boolean hasNoSurvivor() {
+        return impact().hasNoSurvivor();
+    }
+
+    /** Returns whether a majority of the group has a replica and is reachable. */
+    public boolean hasQuorum() {
+        return !hasNoSurvivor() && !hasLostQuorum();
+    }
+
+    /** Returns whether the stream has more peers than replicas, which means that a move has not finished. */
+    public boolean isMoving() {
+        return state.members().size() > replicas;
+    }
+
+    /** Returns whether a replica is missing or not current. */
+    public boolean isBehind() {
+        return isDegraded || state.members().stream().anyMatch(peer -> !peer.keepsUp());
+    }
+
+    /** Returns whether a reachable peer has no replica, such as a server that came back with an empty store. */
+    public boolean hasEmptyPeer(PlanningContext context) {
+        return state.members().stream()
+                .anyMatch(peer -> peer.isAnyOf(context.reachableServers().keySet()) && !peer.isAnyOf(holders));
+    }
+
+    /**
+     * Returns whether a move has begun to a placement that too few survivors match. The peers need not show it yet, but
+     * such a stream gets peers in the lost site as soon as there is a meta leader (2.15.1).
+     */
+    public boolean isMovingToUnfillablePlacement(PlanningContext context) {
+        boolean hasPeerOutsidePlacement = peers().stream().anyMatch(peer -> !mayMatchPlacement(peer, context));
+        return hasPeerOutsidePlacement
+                && context.survivors().stream()
+                                .filter(server -> mayMatchPlacement(server, context))
+                                .count()
+                        < replicas;
+    }
+
+    /** The tags of an unreachable server are unknown, so it may match. */
+    private boolean mayMatchPlacement(ServerName server, PlanningContext context) {
+        return !context.isReachable(server) || Tag.matches(context.tagsOf(server), tags());
+    }
+
+    /**
+     * Returns whether a durable consumer lacks replicas, or has no leader although enough of its peers are reachable.
+     */
+    public boolean hasStuckConsumer(PlanningContext context) {
+        Predicate<Member> isReachable = peer -> peer.name() != null && context.isReachable(peer.name());
+        return state.consumers().stream()
+                .anyMatch(consumer -> consumer.isLeaderless(isReachable) || consumer.isUnderReplicated(replicas));
+    }
+
+    /**
+     * Returns the replica of a former peer if the stream has no leader and that replica has messages that all peers
+     * lack.
+     */
+    public Optional<Replica> orphanedReplica() {
+        if (leader() != null) {
+            return Optional.empty();
+        }
+        return state.now().replicas().stream()
+                .filter(replica -> replica.lastSequence() > lastSequence && !state.hasMember(replica.server()))
+                .min(HIGHEST_SEQUENCE_FIRST);
+    }
+
+    /** Returns whether a follower has messages that the leader lacks, as after the election of an empty peer. */
+    public boolean isLeaderBehind() {
+        return state.findReplicaAheadOfLeader().isPresent();
+    }
+
+    /** Returns the server that has more messages than the leader. Call it only if {@link #isLeaderBehind}. */
+    public ServerName serverAheadOfLeader() {
+        return state.findReplicaAheadOfLeader().orElseThrow().server();
+    }
+
+    /** Hashes only the id, because assessments are map keys and the state with all its consumers is large. */
+    @Override
+    public int hashCode() {
+        return id.hashCode();
+    }
+}

@@ -1,0 +1,428 @@
+package io.stretchc.recovery.simulate;
+
+import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
+
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.simulate.Node.State;
+import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
+import io.stretchc.recovery.simulate.Outcome.Done;
+import io.stretchc.recovery.simulate.Outcome.Refused;
+import io.stretchc.recovery.simulate.Outcome.Stuck;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.AttestLost;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
+import io.stretchc.recovery.steps.ClusterAction.CopyStores;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
+import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.CreateStream;
+import io.stretchc.recovery.steps.StreamAction.EditStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
+import io.stretchc.recovery.steps.StreamAction.RecreateStream;
+import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
+import io.stretchc.recovery.steps.StreamAction.RestoreStream;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UpgradeServer;
+import io.stretchc.release.ServerFact;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The effect of each action on a world, as it was observed on real servers of that version. */
+public record ActionEffects(World world) implements Action.Visitor<Outcome> {
+    /** Applies an action to a world, and lets leaders step down and be elected as they would by themselves. */
+    public static Outcome apply(Action action, World world) {
+        StreamId stream = action.stream();
+        if (stream != null && !action.is(CREATES_STREAM) && !world.streams().containsKey(stream)) {
+            return new Refused(world, stream + " does not exist");
+        }
+        Outcome outcome = action.accept(new ActionEffects(world));
+        return outcome instanceof Done done ? new Done(done.world().settled()) : outcome;
+    }
+
+    private StreamEffects effectsOn(StreamAction action) {
+        StreamGroup known = world.stream(action.stream());
+        return new StreamEffects(world, known == null ? StreamGroup.unknown(action.stream()) : known);
+    }
+
+    @Override
+    public Outcome preflightCheck(PreflightCheck action) {
+        for (ServerName name : world.here()) {
+            Node node = world.nodes().get(name);
+            if (node != null && node.site() != null && action.lostSites().contains(node.site())) {
+                return refused(name + " of site " + node.site() + " answers, although the site was called lost");
+            }
+        }
+        return new Done(world);
+    }
+
+    @Override
+    public Outcome attestLost(AttestLost action) {
+        return new Done(world.attested(action.site()));
+    }
+
+    @Override
+    public Outcome copyStores(CopyStores action) {
+        for (ServerName name : action.serversToCopy()) {
+            if (!world.here().contains(name)) {
+                return refused(name + " does not answer, so its store cannot be reached");
+            }
+        }
+        return new Done(world);
+    }
+
+    /** Polls like {@code apply}; the first calls after an election may time out and are repeated. */
+    @Override
+    public Outcome awaitMetaLeader(AwaitMetaLeader action) {
+        if (world.meta().leader() != null) {
+            return new AlreadyDone(world);
+        }
+        World elected = world.afterElection();
+        if (elected.meta().leader() == null) {
+            Meta meta = world.meta();
+            return new Stuck(
+                    world,
+                    "no leader of the meta group can be elected on " + world.version() + ": it takes " + meta.quorum()
+                            + " of " + meta.size() + " votes, and those of " + world.here() + " do not make them");
+        }
+        return new Done(elected);
+    }
+
+    /**
+     * A server that joined soon becomes current. One that the leader does not list never does (2.10.27, at a busy
+     * start).
+     */
+    @Override
+    public Outcome awaitMembers(AwaitMembers action) {
+        World elected = world.afterElection();
+        Meta meta = elected.meta();
+        if (meta.leader() == null) {
+            return refusedWithoutLeader();
+        }
+        for (ServerName server : action.awaitedMembers()) {
+            if (!meta.peers().contains(server) || !elected.here().contains(server)) {
+                return new Stuck(world, server + " is not a member of the meta group that answers");
+            }
+        }
+        return world.meta().leader() == null ? new Done(elected) : new AlreadyDone(world);
+    }
+
+    /** A rescue expires by itself; a leader that had only the lowered quorum then steps down. */
+    @Override
+    public Outcome awaitNaturalQuorum(AwaitNaturalQuorum action) {
+        Meta meta = world.meta();
+        return meta.loweredQuorums().isEmpty()
+                ? new AlreadyDone(world)
+                : new Done(world.with(meta.withNaturalQuorum()));
+    }
+
+    /**
+     * {@code META.RESCUE} gets one reply per server: error 10224 if a leader is known or the quorum is out of range
+     * (2.15.1).
+     */
+    @Override
+    public Outcome rescueQuorum(RescueQuorum action) {
+        Meta meta = world.meta();
+        if (world.generation() != Generation.RESCUE) {
+            return refused("servers of " + world.version() + " do not know META.RESCUE (503/10039)");
+        }
+        if (meta.leader() != null) {
+            return meta.wasRescued()
+                    ? new AlreadyDone(world)
+                    : refused("a leader is known, so no rescue is applied (400/10224)");
+        }
+        if (action.quorum() < 1 || action.quorum() > meta.quorum()) {
+            return refused("a rescue quorum of " + action.quorum() + " is not between 1 and " + meta.quorum()
+                    + " (400/10224)");
+        }
+        var lowered = new TreeMap<ServerName, Integer>();
+        for (ServerName name : world.here()) {
+            if (meta.peers().contains(name) && meta.peersWithLog().contains(name)) {
+                lowered.put(name, action.quorum());
+            }
+        }
+        return new Done(world.with(meta.withLoweredQuorums(lowered)));
+    }
+
+    @Override
+    public Outcome removePeer(RemovePeer action) {
+        return new PeerRemovalEffects(world).remove(action.server());
+    }
+
+    @Override
+    public Outcome moveStream(MoveStream action) {
+        return effectsOn(action).move(action.tags());
+    }
+
+    @Override
+    public Outcome scaleStream(ScaleStream action) {
+        return effectsOn(action).scale(action.replicas());
+    }
+
+    @Override
+    public Outcome createStream(CreateStream action) {
+        return world.streams().containsKey(action.stream())
+                ? new AlreadyDone(world)
+                : effectsOn(action).restore(action.tags(), action.replicas(), 0);
+    }
+
+    /** A world models no settings of a stream other than placement and replicas. */
+    @Override
+    public Outcome editStream(EditStream action) {
+        return new Done(world);
+    }
+
+    @Override
+    public Outcome awaitStream(AwaitStream action) {
+        return effectsOn(action).await(action.awaitedReplicas() - action.unavailableReplicas());
+    }
+
+    @Override
+    public Outcome recreateStream(RecreateStream action) {
+        return effectsOn(action).recreate(action.tags(), 0);
+    }
+
+    /** {@code STREAM.RESTORE} after a deletion. It is refused if it would replace messages of a running server. */
+    @Override
+    public Outcome restoreStream(RestoreStream action) {
+        return effectsOn(action)
+                .restore(action.tags(), action.replicas(), action.backup().lastSequence());
+    }
+
+    /** From 2.11 on, a step-down can name the next leader; before, it is repeated until a preferred server wins. */
+    @Override
+    public Outcome moveMetaLeader(MoveMetaLeader action) {
+        Meta meta = world.meta();
+        if (meta.leader() == null) {
+            return refusedWithoutLeader();
+        }
+        if (action.preferredLeaders().contains(meta.leader())) {
+            return new AlreadyDone(world);
+        }
+        return action.preferredLeaders().stream()
+                .filter(s -> world.here().contains(s)
+                        && meta.peers().contains(s)
+                        && meta.peersWithLog().contains(s))
+                .findFirst()
+                .<Outcome>map(s -> new Done(world.with(meta.withLeader(s))))
+                .orElseGet(() ->
+                        refused("no replacement peer connected of " + action.preferredLeaders() + " (400/10005)"));
+    }
+
+    @Override
+    public Outcome moveStreamLeader(MoveStreamLeader action) {
+        return effectsOn(action).transferLeadership(action.preferredLeaders());
+    }
+
+    @Override
+    public Outcome removePeerId(RemovePeerId action) {
+        return new PeerRemovalEffects(world).remove(world.nameOf(action.peerId()));
+    }
+
+    @Override
+    public Outcome removeStreamPeer(RemoveStreamPeer action) {
+        return effectsOn(action).removePeer(world.nameOf(action.peerId()));
+    }
+
+    /** Leaders of mirroring and sourcing streams step down. These keep their peers, so they elect new leaders. */
+    @Override
+    public Outcome resumeSourcing(ResumeSourcing action) {
+        return new Done(world);
+    }
+
+    /**
+     * Verification polls until it passes; meanwhile, a lowered quorum that is no longer needed expires (five minutes).
+     */
+    @Override
+    public Outcome verifyCluster(VerifyCluster action) {
+        Meta meta = world.meta();
+        World natural = world.with(meta.withNaturalQuorum());
+        boolean isRescueNeedless = !meta.loweredQuorums().isEmpty() && natural.elects(world.here());
+        return new Done(isRescueNeedless ? natural : world);
+    }
+
+    /**
+     * A server that starts under the name of a dead one is the same peer. A removed name is not admitted, whatever its
+     * store (2.10.27, 2.11.17, 2.12.15, 2.15.1). Any other server joins the meta group at once if there is a leader;
+     * without one, it only adds its vote.
+     */
+    @Override
+    public Outcome startServer(StartServer action) {
+        ServerName name = action.server();
+        Node node = world.nodes().get(name);
+        if (node != null && node.state() != State.DOWN) {
+            boolean isSameServer = node.role() == action.role()
+                    && node.state() == State.UP
+                    && !world.cuts().contains(action.site());
+            return isSameServer
+                    ? new AlreadyDone(world)
+                    : refused(name + " runs already, and a server of the same name is the same member");
+        }
+        boolean wasRemoved = world.removed().contains(name);
+        if (wasRemoved && !isRemovalForgotten(action.role())) {
+            return refused(name + " was removed, and is not admitted again under that name");
+        }
+        State state = world.meta().size() == 0 ? State.PLAIN : State.UP;
+        World started = world.withStartedServer(
+                new Node(name, action.site(), world.version(), tagsAtStart(action, node), action.role(), state)
+                        .afterStart());
+        if (wasRemoved) {
+            started = started.withReadmitted(name);
+        }
+        if (action.blank()) {
+            started = started.mapStreams(s -> s.withEmptyStoresOn(List.of(name)))
+                    .with(started.meta().withEmptyLogOn(name));
+        }
+        if (started.meta().leader() == null) {
+            return new Done(started);
+        }
+        World joined = started.with(started.meta().withPeer(name).withLogOn(name));
+        boolean refillsStreams = joined.generation() == Generation.RESCUE || wasRemoved;
+        return new Done(refillsStreams ? refillStreams(joined, name) : joined);
+    }
+
+    /**
+     * Returns whether a removed name is admitted again. Peers keep removed names only in memory, and only the leader's
+     * count, so a leader that has restarted since admits the name at once (2.10.27, 2.11.17, 2.12.15, 2.15.1). Later
+     * versions forget the name after five minutes; a plan waits for that for a declared server, but not for a standby.
+     */
+    private boolean isRemovalForgotten(Role role) {
+        ServerName leader = world.meta().leader();
+        return leader != null
+                && (world.forgetful().contains(leader)
+                        || (role == Role.SERVER && ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(world.version())));
+    }
+
+    /** A restarted server is down for some seconds, loses what it led, and forgets the removed names. */
+    @Override
+    public Outcome restartServer(RestartServer action) {
+        ServerName name = action.server();
+        Node node = findJetStreamServer(name, action.role());
+        if (node == null) {
+            return refused(name + " is not a server that takes part in JetStream");
+        }
+        return world.forgetful().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
+    }
+
+    /** An upgrade is a restart with another version, which keeps the configuration and the store. */
+    @Override
+    public Outcome upgradeServer(UpgradeServer action) {
+        Node node = findJetStreamServer(action.server(), action.role());
+        if (node == null) {
+            return refused(action.server() + " is not a server that takes part in JetStream");
+        }
+        return node.state() != State.DOWN && node.version().equals(action.to())
+                ? new AlreadyDone(world)
+                : restart(node, node.afterStart().withVersion(action.to()));
+    }
+
+    private @Nullable Node findJetStreamServer(ServerName name, Role role) {
+        Node node = world.nodes().get(name);
+        return node == null || node.role() != role || node.state() == State.DISABLED ? null : node;
+    }
+
+    private Outcome restart(Node before, Node after) {
+        World down = world.with(before.withState(State.DOWN)).settled();
+        World started = down.afterElection().with(after).withRestartedPeer(after.name());
+        return new Done(started.settled().afterElection());
+    }
+
+    /**
+     * Adds a server that joins to the streams that lack a replica and whose placement it matches. 2.15.1 always does
+     * this; 2.9.10, 2.10.27 and 2.12.15 do it for a readmitted server, but not for a new one.
+     */
+    private static World refillStreams(World world, ServerName joined) {
+        return world.mapStreams(s -> {
+            Set<ServerName> members = s.peers().keySet();
+            boolean lacksReplica = s.leader() != null && members.size() < s.replicas() && !members.contains(joined);
+            return lacksReplica
+                            && world.choosePeers(members, s.tags(), members.size() + 1)
+                                            .size()
+                                    > members.size()
+                    ? s.withAddedPeers(List.of(joined), StreamGroup.PeerChange.FILLING)
+                    : s;
+        });
+    }
+
+    private List<String> tagsAtStart(StartServer action, @Nullable Node node) {
+        if (node != null && node.role() == action.role()) {
+            return node.tags();
+        }
+        return world.reserves().stream()
+                .filter(r -> r.name().equals(action.server()) && r.role() == action.role())
+                .findFirst()
+                .map(Node::tags)
+                .orElse(List.of());
+    }
+
+    /** A reload applies new tags at once, and moves no stream (2.10.27, 2.11.17, 2.15.1). */
+    @Override
+    public Outcome retagServer(RetagServer action) {
+        Node node = findRunningServer(action.server());
+        if (node == null) {
+            return refusedReload(action.server());
+        }
+        return Tag.areEquivalent(node.tags(), action.tags())
+                ? new AlreadyDone(world)
+                : new Done(world.with(node.withTags(action.tags())));
+    }
+
+    /** Of a new configuration, a world models only the tags and the time at which it was loaded. */
+    @Override
+    public Outcome configureServer(ConfigureServer action) {
+        Node node = findRunningServer(action.server());
+        if (node == null) {
+            return refusedReload(action.server());
+        }
+        Node tagged = node.withTags(action.tags());
+        return action.restart() ? restart(node, tagged.afterStart()) : new Done(world.with(tagged.afterReload()));
+    }
+
+    private @Nullable Node findRunningServer(ServerName server) {
+        Node node = world.nodes().get(server);
+        return node != null && (node.state() == State.PLAIN || world.here().contains(server)) ? node : null;
+    }
+
+    private Outcome refused(String reason) {
+        return new Refused(world, reason);
+    }
+
+    private Outcome refusedReload(ServerName server) {
+        return refused(server + " does not run, so that its configuration cannot be reloaded");
+    }
+
+    @Override
+    public Outcome stopServer(StopServer action) {
+        Node node = world.nodes().get(action.server());
+        if (node == null || node.state() == State.DOWN || node.role() != action.role()) {
+            return new AlreadyDone(world);
+        }
+        World down = world.with(node.withState(State.DOWN));
+        return new Done(
+                action.server().equals(world.meta().leader())
+                        ? down.with(down.meta().withLeader(null)).afterElection()
+                        : down);
+    }
+
+    private Outcome refusedWithoutLeader() {
+        return refused("the meta group has no leader, so the call is not answered (503/10008)");
+    }
+}

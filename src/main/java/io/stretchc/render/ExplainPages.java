@@ -1,0 +1,71 @@
+package io.stretchc.render;
+
+import io.stretchc.language.schema.TopologyKey;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
+import io.stretchc.release.ServerFact;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Renders the pages of {@code stretchc explain} that are generated, and not packaged as files. */
+public final class ExplainPages {
+    private ExplainPages() {}
+
+    /** Renders the page of a topology key: its meaning, the values that it takes, and the keys below it. */
+    public static String renderKey(TopologyKey key, Screen screen) {
+        boolean isRoot = key.name().isEmpty();
+        var page = new TextLines().add((isRoot ? "topology" : key.name()) + "\n");
+        page.add(screen.wrapParagraph("  ", "  ", key.description()));
+        if (!isRoot) {
+            page.add("\n" + renderProperties(key, screen));
+        }
+        if (!key.children().isEmpty()) {
+            page.add("\nKeys\n" + renderChildKeys(key, screen));
+        }
+        return page.toString();
+    }
+
+    private static String renderProperties(TopologyKey key, Screen screen) {
+        TextTable table = screen.newTable().addRow("type", key.type());
+        table.addRow("required", key.required() ? "yes" : "no");
+        key.defaultValue().ifPresent(value -> table.addRow("default", value));
+        if (!key.allowedValues().isEmpty()) {
+            table.addRow("values", String.join(", ", key.allowedValues()));
+        }
+        key.examples().stream().findFirst().ifPresent(example -> table.addRow("example", example));
+        return table.render("  ");
+    }
+
+    private static String renderChildKeys(TopologyKey key, Screen screen) {
+        TextTable table = screen.newTable();
+        for (TopologyKey child : key.children()) {
+            String firstSentence = child.description().replaceFirst("(?s)(?<=\\.) .*", "");
+            table.addRow(child.simpleName() + (child.required() ? " (required)" : ""), firstSentence);
+        }
+        return table.render("  ");
+    }
+
+    /** Renders the page that lists how nats-server versions differ in behaviour, and which versions are known. */
+    public static String renderVersions(Screen screen) {
+        var page = new TextLines();
+        for (ServerFact fact : ServerFact.values()) {
+            page.add(screen.wrapParagraph("", "", fact.statement() + "."));
+            page.add(screen.wrapParagraph("  versions: ", "    ", join(fact.ranges(), "; ")));
+            page.add(screen.wrapParagraph("  seen: ", "    ", fact.evidence()));
+            String tests = join(fact.tests(), ", ");
+            if (!tests.isEmpty()) {
+                page.add(screen.wrapParagraph("  relied on by tests on real servers: ", "    ", tests));
+            }
+            page.add("\n");
+        }
+        page.add(screen.wrapLines("Newest known releases: " + join(KnownVersions.newestOfEachMinor(), ", ") + ".\n"));
+        page.add(screen.wrapParagraph("", "", Messages.format("""
+        A version after one of these is treated as the newest known release before it. A version before %s
+        is not supported.""", ServerFact.SUPPORTED.since())));
+        return page.toString();
+    }
+
+    private static String join(List<?> values, String separator) {
+        return values.stream().map(Object::toString).collect(Collectors.joining(separator));
+    }
+}
