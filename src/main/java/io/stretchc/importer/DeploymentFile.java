@@ -62,7 +62,7 @@ public final class DeploymentFile {
             @Nullable ServerVersion version) {
         /** Overrides the settings of a configuration with the command line that the given file declares. */
         public void applyCommandLine(ConfBlock conf, String file) {
-            options.applyTo(conf, new Location(file, 1, null, /* outside= */ false));
+            options.applyTo(conf, new Location(file, 1, null, /* fromEnvironment= */ false));
         }
     }
 

@@ -90,7 +90,7 @@ public record ServerConf(
                 ? List.of(this)
                 : names.stream()
                         .map(n -> new ServerConf(
-                                file, n, /* named= */ true, settings.with("server_name", n), version, null))
+                                file, n, /* hasExplicitName= */ true, settings.with("server_name", n), version, null))
                         .toList();
     }
 

@@ -57,11 +57,11 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
             @JsonProperty("reloads") boolean isReloadable,
             @JsonProperty("basis") String basis) {
         public static Verdict reload(String basis) {
-            return new Verdict(/* reloads= */ true, basis);
+            return new Verdict(/* isReloadable= */ true, basis);
         }
 
         public static Verdict restart(String basis) {
-            return new Verdict(/* reloads= */ false, basis);
+            return new Verdict(/* isReloadable= */ false, basis);
         }
     }
 

@@ -105,7 +105,7 @@ final class ConnectionIT {
         try (var n1 = startServer("n1", 24513, cluster.formatted(24523, 24524));
                 var n2 = startServer("n2", 24514, cluster.formatted(24524, 24523))) {
             var login = new ConnectionSettings(List.of("tls://sys:right@localhost:24513"), (String) null, null)
-                    .with(new TlsFiles(home + "/tls/ca.crt", null, null, null, /* first= */ false));
+                    .with(new TlsFiles(home + "/tls/ca.crt", null, null, null, /* tlsFirst= */ false));
             Connection connection = Connector.connect(login, o -> o);
             try {
                 await().atMost(Duration.ofSeconds(20))

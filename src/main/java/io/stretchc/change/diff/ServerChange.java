@@ -68,7 +68,7 @@ public record ServerChange(
         static ClassifiedChange versionChange(ServerVersion before, ServerVersion after) {
             return new ClassifiedChange(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
-                    new ReloadTable.Verdict(/* reloads= */ false, "another program"));
+                    new ReloadTable.Verdict(/* isReloadable= */ false, "another program"));
         }
 
         static List<ClassifiedChange> classifyAll(
@@ -83,7 +83,7 @@ public record ServerChange(
                         change, reloads.verdict(change.kind(), change.how().word(), version));
             }
             String basis = renamesCluster(change) ? "must never change" : "used from the next start on";
-            return new ClassifiedChange(change, new ReloadTable.Verdict(/* reloads= */ false, basis));
+            return new ClassifiedChange(change, new ReloadTable.Verdict(/* isReloadable= */ false, basis));
         }
     }
 

@@ -149,7 +149,7 @@ final class SnapshotComparison {
                 settings.add(new ClassifiedChange(
                         SettingChange.changed(DIGEST, runningDigest, digest),
                         new ReloadTable.Verdict(
-                                /* reloads= */ false, "the snapshot does not say which setting differs")));
+                                /* isReloadable= */ false, "the snapshot does not say which setting differs")));
                 EncryptionChanges.unverified(compiled).ifPresent(settings::add);
             }
         }

@@ -529,7 +529,7 @@ public final class ConfReader {
         }
 
         private Location locationAt(int offset) {
-            return new Location(file, line(offset), null, /* outside= */ false);
+            return new Location(file, line(offset), null, /* fromEnvironment= */ false);
         }
 
         /**

@@ -93,7 +93,7 @@ public final class Lab implements Closeable {
         lab.saveState(lab.state);
         lab.writeConfigurations(compiled.files());
         lab.createNetwork(lab.state.servers());
-        return new Opened(lab, compiled.notes(), /* fresh= */ false);
+        return new Opened(lab, compiled.notes(), /* created= */ false);
     }
 
     /** Creates a lab. If that fails, nothing of it remains. */
@@ -118,7 +118,7 @@ public final class Lab implements Closeable {
             lab.writeConfigurations(compiled.files());
             lab.writeLeafKeys(leafKey);
             lab.createNetwork(lab.state.servers());
-            return new Opened(lab, compiled.notes(), /* fresh= */ true);
+            return new Opened(lab, compiled.notes(), /* created= */ true);
         } catch (LocalServerException | RuntimeException e) {
             if (network != null) {
                 new Namespaces(network, spec.distance()).down();

@@ -50,7 +50,7 @@ public record Meta(
     }
 
     Meta withLoweredQuorums(SortedMap<ServerName, Integer> quorums) {
-        return new Meta(peers, size, peersWithLog, quorums, /* rescued= */ true, leader);
+        return new Meta(peers, size, peersWithLog, quorums, /* wasRescued= */ true, leader);
     }
 
     Meta withNaturalQuorum() {

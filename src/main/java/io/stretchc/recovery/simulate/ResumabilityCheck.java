@@ -85,7 +85,7 @@ final class ResumabilityCheck extends SafetyCheck {
         var running = new TreeSet<>(meta.peersWithLog());
         running.retainAll(world.here());
         return world.with(
-                        new Meta(meta.peers(), meta.size(), running, meta.loweredQuorums(), /* rescued= */ false, null))
+                        new Meta(meta.peers(), meta.size(), running, meta.loweredQuorums(), /* wasRescued= */ false, null))
                 .mapStreams(s -> s.withLeader(null))
                 .clearRestartedMembers();
     }

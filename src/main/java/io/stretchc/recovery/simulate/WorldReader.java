@@ -170,7 +170,7 @@ final class WorldReader {
         ServerName leader = snapshot.ungrouped() && !peers.isEmpty()
                 ? peers.first()
                 : snapshot.meta().now().leader();
-        return new Meta(peers, size, informed, rescue, /* rescued= */ false, leader);
+        return new Meta(peers, size, informed, rescue, /* wasRescued= */ false, leader);
     }
 
     /** Adds the declared streams that no reachable server reports. Without a meta leader, they may exist unlisted. */

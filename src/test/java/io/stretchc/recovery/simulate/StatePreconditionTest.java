@@ -91,7 +91,7 @@ class StatePreconditionTest {
                         7,
                         meta.peersWithLog(),
                         meta.loweredQuorums(),
-                        /* rescued= */ false,
+                        /* wasRescued= */ false,
                         meta.leader()));
 
         assertThat(causeOf(world, HOME, SafetyRule.WORKS, null))
