@@ -42,7 +42,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <nullaway.jspecify.mode>false</nullaway.jspecify.mode>
     <!-- Most of the time of a compilation; ./stretchc and -Pdist do without. -->
-    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify.mode} -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec -Xep:NullAway:ERROR -Xep:SystemOut:ERROR -Xep:DefaultCharset:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:UnusedVariable:ERROR -Xep:ReferenceEquality:ERROR -Xep:EqualsGetClass:ERROR</compiler.checks>
+    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify.mode} -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec -Xep:NullAway:ERROR -Xep:InlineMeSuggester:OFF -Xep:SystemOut:ERROR -Xep:DefaultCharset:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:UnusedVariable:ERROR -Xep:ReferenceEquality:ERROR -Xep:EqualsGetClass:ERROR</compiler.checks>
     <!-- -Dgolden=write rewrites the expected outputs of golden tests. -->
     <golden/>
   </properties>

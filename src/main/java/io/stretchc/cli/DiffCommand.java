@@ -116,7 +116,7 @@ final class DiffCommand extends AbstractCommand {
         ClusterSnapshot snapshot = snapshotFile == null ? null : SnapshotFile.read(snapshotFile, console);
         if (snapshot != null) {
             // The running version replaces the declared one, unless changing the version is part of the diff.
-            ServerVersion runningVersion = snapshot.release().orElse(null);
+            ServerVersion runningVersion = snapshot.oldestVersion().orElse(null);
             boolean changesVersion = !Objects.equals(before.declaredVersion(), after.declaredVersion());
             before = LiveTopology.loadFor(runningVersion, oldFile, console);
             if (!changesVersion) {

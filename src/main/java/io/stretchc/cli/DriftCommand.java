@@ -59,8 +59,8 @@ final class DriftCommand extends AbstractCommand {
     }
 
     private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
-        if (!snapshot.unheard().isEmpty()) {
-            throw QueryFault.lost(CensusText.describePartiallyObserved(snapshot.unheard())
+        if (!snapshot.partiallyObservedServers().isEmpty()) {
+            throw QueryFault.lost(CensusText.describePartiallyObserved(snapshot.partiallyObservedServers())
                     + " So it is unknown what differs. Look again, best on a machine near the servers.");
         }
         LiveTopology current = declared.withCurrentNames(snapshot);
@@ -101,7 +101,7 @@ final class DriftCommand extends AbstractCommand {
     }
 
     private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot snapshot) {
-        ServerVersion version = snapshot.release().orElseGet(KnownVersions::newest);
+        ServerVersion version = snapshot.oldestVersion().orElseGet(KnownVersions::newest);
         return diff.servers().stream().noneMatch(s -> s.effect() == ServerChange.Effect.IMPOSSIBLE)
                 && diff.streams().stream()
                         .flatMap(stream -> stream.settings().stream())

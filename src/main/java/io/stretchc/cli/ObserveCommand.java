@@ -97,7 +97,7 @@ final class ObserveCommand extends AbstractCommand {
                 .filter(s -> s.now().leader() != null)
                 .count();
         console.say("cluster " + Messages.quote(snapshot.cluster()) + ": "
-                + Messages.formatCount(snapshot.members().size(), "server") + ", " + leader + " of "
+                + Messages.formatCount(snapshot.ownClusterServers().size(), "server") + ", " + leader + " of "
                 + Messages.formatCount(snapshot.meta().size(), "member") + ", "
                 + Messages.formatCount(snapshot.streams().size(), "stream") + " (" + streamsWithLeader
                 + " with a leader), "

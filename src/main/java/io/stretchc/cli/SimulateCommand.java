@@ -104,7 +104,7 @@ final class SimulateCommand extends AbstractCommand {
         LiveTopology loaded = LiveTopology.loadFor(version, topologyFile, console);
         ClusterSnapshot snapshot = findSnapshot(console, loaded);
         if (snapshot != null && version == null) {
-            loaded = LiveTopology.loadFor(snapshot.release().orElse(null), topologyFile, console);
+            loaded = LiveTopology.loadFor(snapshot.oldestVersion().orElse(null), topologyFile, console);
         }
         ResolvedTopology topology = snapshot == null
                 ? loaded.topology()

@@ -64,7 +64,7 @@ public final class ServerFile {
      * Adds the feature flag that keeps servers of older versions from crashing beside this one, if the action needs it.
      */
     public static Outcome addFeatureFlag(Path file, UpgradeServer action) {
-        if (!action.guarded()) {
+        if (!action.usesFeatureFlag()) {
             return new Outcome.Acted("");
         }
         String line = UpgradeServer.FLAG + "\n";

@@ -38,7 +38,7 @@ final class PlanDescriptions {
         List<Step> steps = plan.steps();
         String count = Messages.formatCount(steps.size(), "step");
         for (int i = 0; i < steps.size(); i++) {
-            if (plan.turnsAt(steps.get(i))) {
+            if (plan.isPointOfNoReturn(steps.get(i))) {
                 return count + "; from step " + (i + 1) + " on, there is no way back.";
             }
         }

@@ -133,7 +133,7 @@ record PlanPage<S>(PlanView view, Source source, UnaryOperator<String> formatNam
                 formatName.apply(group.title()),
                 risk,
                 riskLabel,
-                view.plan().turnsAt(group.steps().get(0)),
+                view.plan().isPointOfNoReturn(group.steps().get(0)),
                 RunProgress.describe(group.steps(), view),
                 stateClass,
                 isExpanded,

@@ -44,8 +44,8 @@ public record PlanView(
     String applyCommand() {
         var command = new StringBuilder("stretchc apply " + ShellWord.quote(file));
         command.append(plan.irreversible().isEmpty() ? " --yes" : " --approve " + Plan.shortId(id));
-        plan.attested().forEach(site -> command.append(" --attest-lost " + ShellWord.quote(site.text())));
-        if (!plan.attested().isEmpty()) {
+        plan.sitesToAttest().forEach(site -> command.append(" --attest-lost " + ShellWord.quote(site.text())));
+        if (!plan.sitesToAttest().isEmpty()) {
             command.append(" --reason \"...\"");
         }
         return command.toString();

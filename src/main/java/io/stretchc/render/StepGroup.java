@@ -119,7 +119,8 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
         int offset = (index - start) % roundLength;
         Step step = steps.get(index);
         Step counterpart = steps.get(start + offset);
-        boolean hidesPointOfNoReturn = plan.turnsAt(step) || (offset > 0 && plan.turnsAt(counterpart));
+        boolean hidesPointOfNoReturn =
+                plan.isPointOfNoReturn(step) || (offset > 0 && plan.isPointOfNoReturn(counterpart));
         if (hidesPointOfNoReturn || !similarityKey(step).equals(similarityKey(counterpart))) {
             return false;
         }

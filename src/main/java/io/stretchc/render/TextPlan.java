@@ -107,7 +107,7 @@ public record TextPlan(Screen screen, TextLines text) {
         }
         var firstNumberByKey = new HashMap<Object, Integer>();
         for (StepGroup group : StepGroup.groupAll(view.plan())) {
-            if (view.plan().turnsAt(group.steps().get(0))) {
+            if (view.plan().isPointOfNoReturn(group.steps().get(0))) {
                 text.add("  ---- point of no return: what follows cannot be undone ----\n");
             }
             if (detail == StepDetail.TITLES) {

@@ -161,7 +161,7 @@ public record TextStatus(Screen screen) {
                 Problem.countStreams(problems, problem -> problem.kind().isInconclusive());
         long unhealthy = Problem.countStreams(
                 problems,
-                problem -> !problem.kind().isHarmless() && !problem.kind().isInconclusive());
+                problem -> !problem.kind().isNonDegrading() && !problem.kind().isInconclusive());
         long withNotes = mentioned - unhealthy - partiallyObserved;
 
         var summary = new StringBuilder("STREAMS  " + status.streams() + " seen, ");

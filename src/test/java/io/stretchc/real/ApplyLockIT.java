@@ -73,7 +73,7 @@ final class ApplyLockIT {
             try (var in = Files.newInputStream(snapshot)) {
                 servers = ((SnapshotCodec.Reading.Good) new SnapshotCodec().read(in, Long.MAX_VALUE))
                         .snapshot()
-                        .members();
+                        .ownClusterServers();
             }
             assertThat(servers).hasSize(2);
         });

@@ -69,7 +69,7 @@ final class GatewayObserverIT {
     private static void assertBothClustersObserved(ClusterSnapshot snapshot) {
         assertThat(snapshot.cluster()).isEqualTo("PROD");
         assertThat(snapshot.servers()).hasSize(8);
-        assertThat(snapshot.members()).hasSize(6).allMatch(s -> s.site() != null);
+        assertThat(snapshot.ownClusterServers()).hasSize(6).allMatch(s -> s.site() != null);
         assertThat(snapshot.meta().now().leader()).isNotNull();
         assertThat(snapshot.meta().members())
                 .allMatch(Member::keepsUp)

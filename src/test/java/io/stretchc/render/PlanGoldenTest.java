@@ -76,7 +76,7 @@ class PlanGoldenTest {
         var text = new StringBuilder();
         for (Step step : plan.steps()) {
             Map<String, Object> action = storedFields(step.action());
-            text.append(plan.turnsAt(step) ? "-- from here on, nothing can be undone\n" : "")
+            text.append(plan.isPointOfNoReturn(step) ? "-- from here on, nothing can be undone\n" : "")
                     .append(step.id())
                     .append(": ")
                     .append(action.remove("kind"))

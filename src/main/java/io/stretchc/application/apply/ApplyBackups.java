@@ -62,7 +62,7 @@ final class ApplyBackups {
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();
             Backup backup = step.action().backup();
-            if (stream != null && backup != null && !progress.done(step.id())) {
+            if (stream != null && backup != null && !progress.isDone(step.id())) {
                 verify(stream, backup);
             }
         }
@@ -108,20 +108,20 @@ final class ApplyBackups {
     Call.Reply restore(RestoreStream action, Transfer transfer, Cluster.Sending sending) {
         StoredBackup.Verified verifiedBackup = verified.get(action.stream());
         if (verifiedBackup == null) {
-            return Call.Reply.fatal("its backup has not been read, "
+            return Call.Reply.permanentFailure("its backup has not been read, "
                     + DirectoryName.encode(action.stream().name()));
         }
         try {
             verifiedBackup.restore(transfer, action.tags(), action.replicas(), notifyOnce(sending));
-            return Call.Reply.good(
+            return Call.Reply.success(
                     "restored from " + Messages.quote(action.backup().path()));
         } catch (TransferException e) {
             String text = String.valueOf(e.getMessage());
-            return isRetryable(e) ? Call.Reply.passing(text) : Call.Reply.fatal(text);
+            return isRetryable(e) ? Call.Reply.transientFailure(text) : Call.Reply.permanentFailure(text);
         } catch (UncheckedIOException e) {
-            return Call.Reply.fatal(String.valueOf(e.getMessage()));
+            return Call.Reply.permanentFailure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return Call.Reply.fatal("its backup can no longer be read");
+            return Call.Reply.permanentFailure("its backup can no longer be read");
         }
     }
 
@@ -141,11 +141,11 @@ final class ApplyBackups {
         return Optional.of(new Call(detail, Duration.ofSeconds(1), () -> {
             Optional<ClusterQuery> account = cluster.account(stream.account());
             if (account.isEmpty()) {
-                return Call.Reply.fatal("there are no credentials for its account.");
+                return Call.Reply.permanentFailure("there are no credentials for its account.");
             }
             return missing.createMissing(account.get())
-                    .map(failure -> Call.Reply.passing(failure + "."))
-                    .orElseGet(() -> Call.Reply.good(String.join(" ", missing.remarks())));
+                    .map(failure -> Call.Reply.transientFailure(failure + "."))
+                    .orElseGet(() -> Call.Reply.success(String.join(" ", missing.remarks())));
         }));
     }
 

@@ -95,7 +95,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             var observer = new Observer(monitor, new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now);
             ClusterSnapshot snapshot = (needsConfigurations ? observer : observer.withoutConfigurations())
                     .observe(LiveCluster.expected(topology));
-            lastMembers = snapshot.members();
+            lastMembers = snapshot.ownClusterServers();
             return snapshot;
         } catch (QueryFault e) {
             disconnect();
@@ -193,7 +193,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     public Call.Reply restore(RestoreStream action, Sending sending) throws QueryFault {
         ConnectionSettings login = credentials().accounts().get(action.stream().account());
         if (login == null) {
-            return Call.Reply.fatal("there is no login to its account");
+            return Call.Reply.permanentFailure("there is no login to its account");
         }
         try (var transfer = JnatsTransfer.connect(login, accounts().greetings(login))) {
             return backups.restore(action, transfer, sending);

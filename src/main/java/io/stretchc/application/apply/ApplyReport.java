@@ -39,7 +39,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         if (progress.state(step.id()) == StepState.SKIPPED) {
             return "skipped by an earlier run";
         }
-        if (progress.done(step.id())) {
+        if (progress.isDone(step.id())) {
             return "done by an earlier run";
         }
         boolean hasPostconditions = !step.after().isEmpty();

@@ -92,7 +92,7 @@ public final class ApplyRun {
                 return ExitCode.OK;
             }
             try (var journal = JournalFile.open(options, planId, console.err())) {
-                boolean isResumed = journal.progress.anyCalled();
+                boolean isResumed = journal.progress.hasAnyCall();
                 var source = new PlanTopology(console, options, plan, isResumed);
                 LiveTopology topology = source.find();
                 try (var cluster = new ApplyCluster(
@@ -290,7 +290,7 @@ public final class ApplyRun {
     private boolean mayHaveChangedCluster(Progress progress) {
         return progress.hasAnyRepair()
                 || plan.steps().stream()
-                        .anyMatch(s -> s.action().serversToCopy().isEmpty() && progress.called(s.id()));
+                        .anyMatch(s -> s.action().serversToCopy().isEmpty() && progress.wasCalled(s.id()));
     }
 
     private ExitCode runEngine(
@@ -300,7 +300,7 @@ public final class ApplyRun {
         boolean isResumed = progress.runs() > 0;
         journalRunStart(journal, consent);
         long doneSteps =
-                plan.steps().stream().filter(s -> progress.done(s.id())).count();
+                plan.steps().stream().filter(s -> progress.isDone(s.id())).count();
         console.say((isResumed ? "continuing " : "applying ") + Plan.shortId(planId) + ": "
                 + (plan.steps().size() - doneSteps) + " of " + plan.steps().size() + " steps to do; journal: "
                 + journal.name);
@@ -407,8 +407,9 @@ public final class ApplyRun {
 
     /** Returns the accounts in which the remaining steps act. */
     private SortedSet<String> requiredAccounts(Progress progress) {
-        return RequiredCredentials.accounts(
-                plan.steps().stream().filter(step -> !progress.done(step.id())).toList());
+        return RequiredCredentials.accounts(plan.steps().stream()
+                .filter(step -> !progress.isDone(step.id()))
+                .toList());
     }
 
     /**
@@ -430,7 +431,7 @@ public final class ApplyRun {
             try {
                 cluster.account(account);
             } catch (QueryFault e) {
-                if (snapshot.members().stream().noneMatch(s -> Observer.lacksAccount(s, account))) {
+                if (snapshot.ownClusterServers().stream().noneMatch(s -> Observer.lacksAccount(s, account))) {
                     throw e;
                 }
             }

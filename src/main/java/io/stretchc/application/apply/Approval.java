@@ -38,10 +38,10 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     void checkOptions(Driver driver) throws ApplyFailure {
         checkId();
         for (SiteName site : options.attested()) {
-            if (!plan.attested().isEmpty() && !plan.attested().contains(site)) {
+            if (!plan.sitesToAttest().isEmpty() && !plan.sitesToAttest().contains(site)) {
                 throw ApplyFailure.refused("""
                         The plan needs no attestation that the site `%s` is lost; it needs one for
-                        %s.""", site, plan.attested());
+                        %s.""", site, plan.sitesToAttest());
             }
         }
         if (!canAsk()) {
@@ -56,7 +56,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
             askApproval(plan.irreversible());
         }
         var attested = new TreeMap<SiteName, String>();
-        for (SiteName site : plan.attested()) {
+        for (SiteName site : plan.sitesToAttest()) {
             if (progress.attested(site).isPresent()) {
                 attested.put(site, progress.attested(site).get().reason());
             } else if (options.attested().contains(site)) {
@@ -107,7 +107,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
             return Consent.Copies.MADE_BY_OPERATOR;
         }
         boolean isCopyPending = plan.steps().stream()
-                .anyMatch(step -> !step.action().serversToCopy().isEmpty() && !progress.done(step.id()));
+                .anyMatch(step -> !step.action().serversToCopy().isEmpty() && !progress.isDone(step.id()));
         if (!isCopyPending || driver.copies()) {
             return Consent.Copies.MADE;
         }

@@ -57,7 +57,7 @@ record DriverFactory(
         LOG.debug("Using {}", driver.getClass().getSimpleName());
         var manualStepsByReason = new TreeMap<String, List<String>>();
         for (Step step : plan.steps()) {
-            if (progress.done(step.id()) || !step.action().is(NEEDS_DRIVER)) {
+            if (progress.isDone(step.id()) || !step.action().is(NEEDS_DRIVER)) {
                 continue;
             }
             Driver.Outcome prediction = driver.foreseen(step.action()).orElse(null);
@@ -92,7 +92,7 @@ record DriverFactory(
     void checkCompiledFilesAreCurrent(String file) throws ApplyFailure {
         if (!plan.scenario().changesTopology()
                 || topology.localCluster().isPresent()
-                || plan.steps().stream().anyMatch(s -> progress.done(s.id()))) {
+                || plan.steps().stream().anyMatch(s -> progress.isDone(s.id()))) {
             return; // a lab compiles its own, and a resumed plan continues with the files that it began with
         }
         Set<ServerName> servers = plan.steps().stream()

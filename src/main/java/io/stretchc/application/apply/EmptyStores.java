@@ -28,9 +28,11 @@ final class EmptyStores implements EmptyStoreConfirmation {
     EmptyStores(Console console, ApplyOptions options, Plan plan, Progress progress) {
         this.console = console;
         this.options = options;
-        this.pending =
-                plan.steps().stream().filter(step -> !progress.done(step.id())).toList();
-        this.begun = pending.stream().filter(step -> progress.called(step.id())).toList();
+        this.pending = plan.steps().stream()
+                .filter(step -> !progress.isDone(step.id()))
+                .toList();
+        this.begun =
+                pending.stream().filter(step -> progress.wasCalled(step.id())).toList();
     }
 
     @Override

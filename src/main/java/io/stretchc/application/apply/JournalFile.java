@@ -85,7 +85,7 @@ public final class JournalFile implements AutoCloseable {
     /** Returns whether the plan in this file has begun and is not finished. */
     public static boolean isInProgress(String plan) throws IOException {
         return readProgress(Path.of(defaultPath(plan)))
-                .filter(p -> p.anyCalled() && p.finished().isEmpty())
+                .filter(p -> p.hasAnyCall() && p.finished().isEmpty())
                 .isPresent();
     }
 

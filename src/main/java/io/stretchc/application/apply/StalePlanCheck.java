@@ -58,8 +58,8 @@ record StalePlanCheck(
     /** The servers that were given their new configuration, or were about to get it. */
     private Set<ServerName> configuredServers(Progress progress) {
         return plan.steps().stream()
-                .filter(step ->
-                        step.action().is(CONFIGURES_SERVER) && (progress.called(step.id()) || progress.done(step.id())))
+                .filter(step -> step.action().is(CONFIGURES_SERVER)
+                        && (progress.wasCalled(step.id()) || progress.isDone(step.id())))
                 .flatMap(step -> Stream.ofNullable(step.action().server()))
                 .collect(Collectors.toSet());
     }

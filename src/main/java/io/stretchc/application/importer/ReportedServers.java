@@ -37,7 +37,7 @@ public final class ReportedServers {
     /** Returns the configuration of each server that reported its settings. */
     static List<ServerConf> readAll(ClusterSnapshot snapshot) {
         var servers = new ArrayList<ServerConf>();
-        for (ServerState server : snapshot.members()) {
+        for (ServerState server : snapshot.ownClusterServers()) {
             String settings = server.now().settings();
             if (settings != null) {
                 ConfBlock conf = StreamRequest.settings(settings);
@@ -76,7 +76,7 @@ public final class ReportedServers {
     /** Returns the members of the meta group that reported no settings, most likely because they are not running. */
     static List<String> findUnreported(ClusterSnapshot snapshot) {
         return snapshot.meta().members().stream()
-                .filter(m -> snapshot.members().stream()
+                .filter(m -> snapshot.ownClusterServers().stream()
                         .noneMatch(s -> m.is(s.name()) && s.now().settings() != null))
                 .map(Member::label)
                 .toList();

@@ -165,7 +165,7 @@ public final class Readiness {
     private static boolean lacksMetaQuorum(ClusterSnapshot snapshot) {
         return snapshot.meta().now().leader() == null
                 && snapshot.meta().size() > 0
-                && snapshot.members().size() < snapshot.meta().majority();
+                && snapshot.ownClusterServers().size() < snapshot.meta().majority();
     }
 
     private Observation observe(LabState.Cluster cluster, List<LocalServer> servers) {

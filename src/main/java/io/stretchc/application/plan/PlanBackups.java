@@ -45,7 +45,7 @@ final class PlanBackups {
 
     /** Returns the input with the usable backups, and with the reasons why others were skipped. */
     PlanInput addTo(PlanInput input) throws BackupException {
-        ServerVersion version = input.snapshot().release().orElse(ServerFact.SUPPORTED.since());
+        ServerVersion version = input.snapshot().oldestVersion().orElse(ServerFact.SUPPORTED.since());
         var usable = new TreeMap<StreamId, Backup>();
         findCandidates(input)
                 .forEach((stream, candidates) -> candidates.stream()

@@ -92,7 +92,7 @@ public final class PlanCreator {
 
     /** Returns the goal of planning a scenario that the operator has named. */
     public static Goal scenarioGoal(Scenario scenario) {
-        return (topology, input) -> Planner.plan(input.about(scenario.site()), scenario);
+        return (topology, input) -> Planner.plan(input.withFailureScope(scenario.site()), scenario);
     }
 
     /** Returns the goal of draining servers and sites before they are stopped. */

@@ -56,7 +56,7 @@ public record RecommendationPresenter(
      */
     public static List<NextStep> nextSteps(
             Console console, LiveTopology topology, ClusterSnapshot snapshot, String commandArguments) {
-        if (!snapshot.unheard().isEmpty()
+        if (!snapshot.partiallyObservedServers().isEmpty()
                 || !topology.census(snapshot).duplicates().isEmpty()) {
             return List.of();
         }

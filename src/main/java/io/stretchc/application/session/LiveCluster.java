@@ -98,7 +98,7 @@ public final class LiveCluster implements AutoCloseable {
     /** Returns whether no server has the account yet, in which case the failed connection hides nothing. */
     private static boolean isAbsentEverywhere(String account, ClusterSnapshot snapshot) {
         return !snapshot.hasGap(Gap.Kind.SERVER)
-                && snapshot.members().stream().allMatch(server -> Observer.lacksAccount(server, account));
+                && snapshot.ownClusterServers().stream().allMatch(server -> Observer.lacksAccount(server, account));
     }
 
     /** The greetings at the addresses of the system account, from when the connection was made. */

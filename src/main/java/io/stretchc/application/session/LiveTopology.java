@@ -102,7 +102,7 @@ public record LiveTopology(
      * @param clusterArguments the topology file and the connection options, for the suggested command
      */
     public Optional<String> findVersionAdvice(ClusterSnapshot snapshot, String clusterArguments) {
-        List<ServerVersion> running = snapshot.members().stream()
+        List<ServerVersion> running = snapshot.ownClusterServers().stream()
                 .map(ServerState::version)
                 .distinct()
                 .sorted()
@@ -129,7 +129,7 @@ public record LiveTopology(
      * @param clusterArguments the topology file and the connection options, for the suggested command
      */
     public Optional<String> findFailbackAdvice(ClusterSnapshot snapshot, String clusterArguments) {
-        List<ServerName> evacuated = snapshot.evacuated(topology.backbone());
+        List<ServerName> evacuated = snapshot.drainedServers(topology.backbone());
         return evacuated.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
                 %s [was|were] evacuated, and so the cluster differs from the topology. Change nothing by hand for that.
                 When the maintenance is over, bring everything back: stretchc plan %s""", evacuated, clusterArguments));

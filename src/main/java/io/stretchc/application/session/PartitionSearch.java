@@ -103,7 +103,8 @@ final class PartitionSearch {
      * Returns whether the partition has every declared server itself, not its stand-in, and no other process was seen.
      */
     private boolean isComplete(Partition partition) {
-        return partition.servers().size() == partition.snapshot().members().size()
+        return partition.servers().size()
+                        == partition.snapshot().ownClusterServers().size()
                 && topology.backbone().servers().stream().allMatch(declared -> isPresentIn(partition, declared));
     }
 

@@ -39,7 +39,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
      * Starts the verifying thread.
      *
      * @param path a file that does not exist yet
-     * @param maxLagBytes how far the verification may be behind before {@link #more} blocks
+     * @param maxLagBytes how far the verification may be behind before {@link #accept} blocks
      * @param progress receives the decompressed size of each verified chunk
      */
     IncomingArchive(Path path, int maxLagBytes, LongConsumer progress) throws IOException {

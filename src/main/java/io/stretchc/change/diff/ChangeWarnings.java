@@ -64,7 +64,7 @@ final class ChangeWarnings {
             collector.checkClusterName(snapshot.cluster(), after.backbone().name());
         }
         collector.checkMembership(servers);
-        collector.checkStreams(streams, snapshot.release().orElse(null));
+        collector.checkStreams(streams, snapshot.oldestVersion().orElse(null));
         return collector.warnings;
     }
 

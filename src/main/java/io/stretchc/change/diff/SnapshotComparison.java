@@ -120,7 +120,7 @@ final class SnapshotComparison {
 
     private List<ServerChange> withUndeclaredMembers(List<ServerChange> changes) {
         var all = new ArrayList<>(changes);
-        snapshot.members().stream()
+        snapshot.ownClusterServers().stream()
                 .map(ServerState::name)
                 .filter(n -> changes.stream()
                         .noneMatch(c -> c.name().equals(n)

@@ -132,7 +132,7 @@ public record TopologyComparison(
         List<StreamChange> streams = new StreamComparison(null, after, snapshot).streams();
         var warnings = new ArrayList<>(ChangeWarnings.of(snapshot, after, servers, streams));
         warnings.addAll(comparison.warnings());
-        ServerVersion runningVersion = snapshot.release().orElse(null);
+        ServerVersion runningVersion = snapshot.oldestVersion().orElse(null);
         SurvivalTable survivalAfter = survival.apply(after);
         return new TopologyDiff(
                 after.backbone().name(),

@@ -267,7 +267,7 @@ public final class ChangePlanner {
     }
 
     private List<ServerName> undeclaredServers() {
-        return snapshot.members().stream()
+        return snapshot.ownClusterServers().stream()
                 .map(ServerState::name)
                 .filter(name ->
                         target.backbone().all().noneMatch(model -> model.name().equals(name)))

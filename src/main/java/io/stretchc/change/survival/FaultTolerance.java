@@ -34,7 +34,7 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
             return new LiveGroup(
                     members.isEmpty() ? 0 : size,
                     members.stream()
-                            .filter(m -> !membership.isUnreachable(m) && (!hasLeader || m.keepsUp()))
+                            .filter(m -> !membership.isDownOrJetStreamDisabled(m) && (!hasLeader || m.keepsUp()))
                             .flatMap(m -> membership.nameOf(m).stream())
                             .toList());
         }

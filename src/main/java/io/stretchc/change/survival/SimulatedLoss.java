@@ -55,8 +55,8 @@ public final class SimulatedLoss {
 
     /** Returns an observed cluster after a loss. */
     public static ClusterSnapshot ofObservedCluster(ClusterSnapshot snapshot, Set<ServerName> lost) {
-        ClusterSnapshot before =
-                snapshot.replacing((group, m) -> m.name() == null || lost.contains(m.name()) ? asOffline(m) : m);
+        ClusterSnapshot before = snapshot.withMappedMembers(
+                (group, m) -> m.name() == null || lost.contains(m.name()) ? asOffline(m) : m);
         List<ServerState> survivors =
                 before.servers().stream().filter(s -> !lost.contains(s.name())).toList();
         MetaGroup meta = metaGroupAfterLoss(before.meta(), survivors, lost);

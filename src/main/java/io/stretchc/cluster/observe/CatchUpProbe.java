@@ -125,14 +125,14 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
             }
             laggards = stillBehind;
         }
-        return snapshot.replacing((group, member) -> {
+        return snapshot.withMappedMembers((group, member) -> {
             Boolean result = keepsUp.get(new MemberId(group, member.peer()));
             return result == null ? member : member.withKeepsUp(result);
         });
     }
 
     private static List<Laggard> findLaggards(ClusterSnapshot snapshot) {
-        Map<ServerName, ServerState> servers = snapshot.members().stream()
+        Map<ServerName, ServerState> servers = snapshot.ownClusterServers().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
                 .collect(Collectors.toMap(ServerState::name, s -> s, (first, second) -> second));
         var finder = new LaggardFinder(servers, new ArrayList<>());

@@ -54,12 +54,13 @@ public record ClusterSnapshot(
      * Returns a copy in which members that are known only by peer id have their names. A peer id is a hash of the
      * server name, so it can be matched against the given names and those of the responding servers.
      */
-    public ClusterSnapshot naming(Collection<ServerName> names) {
+    public ClusterSnapshot withMemberNames(Collection<ServerName> names) {
 
         var byPeer = new HashMap<String, ServerName>();
         names.forEach(n -> byPeer.put(n.peerId(), n));
         servers.forEach(s -> byPeer.put(s.peer(), s.name()));
-        return replacing((group, m) -> m.name() == null ? new Member(byPeer.get(m.peer()), m.peer(), m.now()) : m);
+        return withMappedMembers(
+                (group, m) -> m.name() == null ? new Member(byPeer.get(m.peer()), m.peer(), m.now()) : m);
     }
 
     /** Identifies a Raft group: that of a consumer, that of a stream (empty consumer), or {@link #META}. */
@@ -68,7 +69,7 @@ public record ClusterSnapshot(
     }
 
     /** Returns a copy in which the function has been applied to every member of every Raft group. */
-    public ClusterSnapshot replacing(BiFunction<Group, Member, Member> mapper) {
+    public ClusterSnapshot withMappedMembers(BiFunction<Group, Member, Member> mapper) {
         var group = new MetaGroup(meta.size(), mapMembers(Group.META, meta.members(), mapper), meta.now());
         return with(
                 servers, group, streams.stream().map(s -> mapMembers(s, mapper)).toList());
@@ -106,8 +107,8 @@ public record ClusterSnapshot(
     }
 
     /** Returns whether there is no meta group, because the server is standalone or JetStream is disabled. */
-    public boolean ungrouped() {
-        List<ServerState> responding = members();
+    public boolean hasNoMetaGroup() {
+        List<ServerState> responding = ownClusterServers();
         return meta.size() == 0
                 && !responding.isEmpty()
                 && responding.stream()
@@ -122,10 +123,10 @@ public record ClusterSnapshot(
      */
     public Optional<SortedSet<ServerName>> metaMembers(Collection<ServerName> declared) {
         var responding = new TreeSet<ServerName>();
-        members().stream()
+        ownClusterServers().stream()
                 .filter(s -> s.jetstream() != ServerState.JetStream.DISABLED)
                 .forEach(s -> responding.add(s.name()));
-        if (ungrouped()) {
+        if (hasNoMetaGroup()) {
             return Optional.of(responding);
         }
         var known = new TreeSet<ServerName>();
@@ -136,7 +137,7 @@ public record ClusterSnapshot(
             return known.size() == meta.members().size() ? Optional.of(known) : Optional.empty();
         }
         known.addAll(declared);
-        partners().forEach(s -> known.add(s.name()));
+        connectedClusterVoters().forEach(s -> known.add(s.name()));
         if (known.size() != meta.size()) {
             known.addAll(responding);
         }
@@ -178,8 +179,8 @@ public record ClusterSnapshot(
      * Returns the servers that are running but were only partially observed: they responded to the ping but not to the
      * JetStream request, or only the meta leader hears from them. Their replicas are unknown, not lost.
      */
-    public List<ServerName> unheard() {
-        Stream<ServerName> withoutJetStreamReply = members().stream()
+    public List<ServerName> partiallyObservedServers() {
+        Stream<ServerName> withoutJetStreamReply = ownClusterServers().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.UNKNOWN)
                 .filter(s -> !s.isGreetingOnly() || (meta.hasRecentHeartbeat(s.name()) && !isReachable(s.name())))
                 .map(ServerState::name);
@@ -203,8 +204,8 @@ public record ClusterSnapshot(
      * is full or not writable, and the leader keeps the server as a member (2.10.27, 2.15.1). Its store still has the
      * data.
      */
-    public List<ServerName> switchedOff() {
-        return members().stream()
+    public List<ServerName> metaMembersWithJetStreamDisabled() {
+        return ownClusterServers().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.DISABLED)
                 .filter(s -> meta.now().leader() != null && meta.hasMember(s.name()))
                 .map(ServerState::name)
@@ -215,7 +216,7 @@ public record ClusterSnapshot(
      * Returns the drained servers: those that run with {@link Tag#NO_STREAMS} although they are declared without it.
      * Stand-ins have that tag and a regular server's name too, but are not included.
      */
-    public List<ServerName> evacuated(ClusterModel declared) {
+    public List<ServerName> drainedServers(ClusterModel declared) {
         List<ServerModel> standIns = declared.standbys(Role.STAND_IN);
         return declared.servers().stream()
                 .filter(model -> !model.tags().contains(Tag.NO_STREAMS) && isDrained(model, standIns))
@@ -235,7 +236,7 @@ public record ClusterSnapshot(
      * nothing. The stream usually reconnects by itself; once on 2.15.1, a memory stream did so only after a leader
      * change.
      */
-    public List<StreamState> unheard(StreamState stream) {
+    public List<StreamState> disconnectedOrigins(StreamState stream) {
         return stream.now().origins().stream()
                 .filter(StreamState.Origin::isDisconnected)
                 .flatMap(o -> stream(stream.account(), o.name()).stream())
@@ -244,12 +245,12 @@ public record ClusterSnapshot(
     }
 
     /** Returns the oldest running version, which limits what the cluster can do; empty if no server responded. */
-    public Optional<ServerVersion> release() {
-        return members().stream().map(ServerState::version).min(Comparator.naturalOrder());
+    public Optional<ServerVersion> oldestVersion() {
+        return ownClusterServers().stream().map(ServerState::version).min(Comparator.naturalOrder());
     }
 
     /** Returns the servers of this cluster, without those that responded through gateways or leaf nodes. */
-    public List<ServerState> members() {
+    public List<ServerState> ownClusterServers() {
         return servers.stream().filter(s -> s.cluster().equals(cluster)).toList();
     }
 
@@ -257,7 +258,7 @@ public record ClusterSnapshot(
      * Returns the servers of other clusters that vote in the same meta group. Gateways join clusters into one meta
      * group. A leaf cluster with its own domain has a separate one, often with the same server names.
      */
-    public List<ServerState> partners() {
+    public List<ServerState> connectedClusterVoters() {
         return servers.stream()
                 .filter(s -> !s.cluster().equals(cluster) && Objects.equals(s.domain(), domain) && !s.isGreetingOnly())
                 .filter(this::votesInMetaGroup)
@@ -275,11 +276,72 @@ public record ClusterSnapshot(
 
     /** Returns the responding servers that can vote in the meta group, whatever their cluster. */
     public List<ServerState> voters() {
-        return Stream.concat(members().stream(), partners().stream()).toList();
+        return Stream.concat(ownClusterServers().stream(), connectedClusterVoters().stream())
+                .toList();
     }
 
     /** Returns whether the observation missed anything about an object of the given kind. */
     public boolean hasGap(Gap.Kind kind) {
         return gaps.stream().anyMatch(gap -> gap.kind() == kind);
+    }
+
+    /** @deprecated Use {@link #ownClusterServers}. */
+    @Deprecated
+    public List<ServerState> members() {
+        return ownClusterServers();
+    }
+
+    /** @deprecated Use {@link #connectedClusterVoters}. */
+    @Deprecated
+    public List<ServerState> partners() {
+        return connectedClusterVoters();
+    }
+
+    /** @deprecated Use {@link #withMemberNames}. */
+    @Deprecated
+    public ClusterSnapshot naming(Collection<ServerName> names) {
+        return withMemberNames(names);
+    }
+
+    /** @deprecated Use {@link #withMappedMembers}. */
+    @Deprecated
+    public ClusterSnapshot replacing(BiFunction<Group, Member, Member> mapper) {
+        return withMappedMembers(mapper);
+    }
+
+    /** @deprecated Use {@link #hasNoMetaGroup}. */
+    @Deprecated
+    public boolean ungrouped() {
+        return hasNoMetaGroup();
+    }
+
+    /** @deprecated Use {@link #partiallyObservedServers}. */
+    @Deprecated
+    public List<ServerName> unheard() {
+        return partiallyObservedServers();
+    }
+
+    /** @deprecated Use {@link #disconnectedOrigins}. */
+    @Deprecated
+    public List<StreamState> unheard(StreamState stream) {
+        return disconnectedOrigins(stream);
+    }
+
+    /** @deprecated Use {@link #metaMembersWithJetStreamDisabled}. */
+    @Deprecated
+    public List<ServerName> switchedOff() {
+        return metaMembersWithJetStreamDisabled();
+    }
+
+    /** @deprecated Use {@link #drainedServers}. */
+    @Deprecated
+    public List<ServerName> evacuated(ClusterModel declared) {
+        return drainedServers(declared);
+    }
+
+    /** @deprecated Use {@link #oldestVersion}. */
+    @Deprecated
+    public Optional<ServerVersion> release() {
+        return oldestVersion();
     }
 }

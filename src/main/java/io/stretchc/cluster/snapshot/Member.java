@@ -25,7 +25,7 @@ public record Member(
      * @param current whether it has all committed entries and was heard from recently
      * @param offline whether the leader considers it down; after a SIGKILL that takes 150 s or more
      * @param lag the number of entries that it is behind
-     * @param active the time since the leader last heard from it
+     * @param sinceLastContact the time since the leader last heard from it
      * @param keepsUp whether it caught up, within a second, with what its leader had at the time of the observation;
      *     null if it was not behind or was not probed again
      */
@@ -33,7 +33,7 @@ public record Member(
             @JsonProperty("current") boolean current,
             @JsonProperty("offline") boolean offline,
             @JsonProperty("lag") long lag,
-            @JsonProperty("active_ns") Duration active,
+            @JsonProperty("active_ns") Duration sinceLastContact,
             @JsonProperty("keeps_up") @Nullable Boolean keepsUp) {
         /** Creates the state of a member that was not probed again. */
         public Now(boolean current, boolean offline, long lag, Duration active) {
@@ -75,6 +75,7 @@ public record Member(
     }
 
     public Member withKeepsUp(boolean keepsUp) {
-        return new Member(name, peer, new Now(now.current(), now.offline(), now.lag(), now.active(), keepsUp));
+        return new Member(
+                name, peer, new Now(now.current(), now.offline(), now.lag(), now.sinceLastContact(), keepsUp));
     }
 }

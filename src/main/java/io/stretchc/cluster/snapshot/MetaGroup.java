@@ -50,7 +50,7 @@ public record MetaGroup(
 
     /** Returns how long the last heartbeat of a member still proves that it runs; zero if it no longer does. */
     public Duration remainingHeartbeatValidity(Member member) {
-        Duration sinceHeartbeat = member.now().active();
+        Duration sinceHeartbeat = member.now().sinceLastContact();
         boolean hasHeartbeat = now.leader() != null && !member.now().offline() && !sinceHeartbeat.isZero();
         return hasHeartbeat && sinceHeartbeat.compareTo(HEARTBEAT_VALIDITY) < 0
                 ? HEARTBEAT_VALIDITY.minus(sinceHeartbeat)

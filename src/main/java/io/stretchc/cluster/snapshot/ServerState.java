@@ -41,7 +41,7 @@ public record ServerState(
     /**
      * Returns the tags without {@link Tag#NO_STREAMS}, which keeps new replicas away but does not misplace old ones.
      */
-    public List<String> placementTags() {
+    public List<String> tagsWithoutNoStreams() {
         return tags.stream().filter(t -> !t.equals(Tag.NO_STREAMS)).toList();
     }
 

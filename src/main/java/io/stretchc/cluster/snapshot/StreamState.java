@@ -46,7 +46,7 @@ public record StreamState(
      * Returns the member's replica that is furthest ahead of the leader's, if any is ahead. A leader never takes
      * messages from a follower. This happens when empty members elect a leader while the only server with the messages
      * is down or stalled (seen from 2.10.27 to 2.15.1); once that server is back, its replica is overwritten or never
-     * synchronised.
+     * synchronised. The observer queries a leader again if it seems behind, so this is not an effect of timing.
      */
     public Optional<Replica> findReplicaAheadOfLeader() {
         Optional<Replica> leaderReplica = replicaOn(now.leader());

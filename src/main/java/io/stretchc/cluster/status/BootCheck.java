@@ -91,7 +91,7 @@ public final class BootCheck {
     }
 
     private Optional<Decision> fenceIfNameInUse(Partition partition) {
-        return partition.snapshot().members().stream()
+        return partition.snapshot().ownClusterServers().stream()
                 .filter(s -> s.name().equals(candidate.name()))
                 .findFirst()
                 .map(s -> standbys.isStandIn(s)

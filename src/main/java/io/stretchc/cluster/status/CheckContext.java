@@ -31,7 +31,7 @@ public record CheckContext(
         @Nullable ClusterSnapshot baseline,
         ConfigComparison configurations,
         MembershipView membership,
-        DeclaredStreamIndex declared) {
+        DeclaredStreamIndex declaredStreams) {
     /** Derives the census, the membership and the declared streams. */
     public CheckContext(
             ResolvedTopology topology,
@@ -41,16 +41,16 @@ public record CheckContext(
             ConfigComparison configurations) {
         this(
                 topology,
-                snapshot.naming(topology.everyName()),
+                snapshot.withMemberNames(topology.everyName()),
                 Census.of(snapshot, Census.ExpectedServers.of(topology)),
                 previous,
                 baseline,
                 configurations,
-                new MembershipView(topology.backbone(), snapshot.naming(topology.everyName())),
+                new MembershipView(topology.backbone(), snapshot.withMemberNames(topology.everyName())),
                 new DeclaredStreamIndex(topology));
     }
 
-    ClusterModel cluster() {
+    ClusterModel declaredCluster() {
         return topology.backbone();
     }
 
@@ -60,7 +60,7 @@ public record CheckContext(
     }
 
     /** Returns whether a stream's replicas are unchanged since an earlier snapshot, and so can be compared. */
-    boolean isIdle(StreamState stream) {
+    boolean isProvenIdle(StreamState stream) {
         return Stream.of(Optional.ofNullable(previous), Optional.ofNullable(baseline))
                 .flatMap(s -> s.flatMap(o -> o.stream(stream.account(), stream.name())).stream())
                 .anyMatch(other -> other.now().replicas().equals(stream.now().replicas()));

@@ -2,7 +2,7 @@ package io.stretchc.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The overall state of a cluster. If several apply, the one that is declared last wins. */
+/** The overall state of a cluster, roughly from best to worst. {@link Headline} decides which one applies. */
 public enum ClusterState {
     /** Every server is reachable, the meta group is complete, and every stream has its replicas. */
     @JsonProperty("healthy")

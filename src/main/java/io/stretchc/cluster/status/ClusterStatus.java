@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param undeclaredStreams how many of them the topology does not declare
  * @param streamProblems the problems of streams, the most severe first
  * @param clusterProblems the problems of servers and of the meta group, the most severe first
- * @param warnings sentences about observation gaps, and about problems that the tables do not show
+ * @param warnings sentences about observation gaps, and about problems of any severity that the tables do not show
  * @param nextSteps the remedies, in the order in which to consider them
  * @param splitBrain null unless partitions have diverged; everything else then describes one side
  */

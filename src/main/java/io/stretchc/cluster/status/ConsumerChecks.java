@@ -79,7 +79,7 @@ final class ConsumerChecks {
         int actual = members.size();
         int wanted = consumer.replicas() == 0 ? stream.config().replicas() : consumer.replicas();
         if (actual != wanted && stream.members().size() == stream.config().replicas()) {
-            findings.addConsumerProblem(
+            findings.addConsumerNotIntact(
                     IV210,
                     stream,
                     consumer,
@@ -90,11 +90,11 @@ final class ConsumerChecks {
                     members);
         }
         List<Member> stale = members.stream()
-                .filter(m -> context.membership().isStale(m)
+                .filter(m -> context.membership().isRemovedOrUndeclared(m)
                         && stream.members().stream().noneMatch(s -> s.peer().equals(m.peer())))
                 .toList();
         if (!stale.isEmpty()) {
-            findings.addConsumerProblem(IV105, stream, consumer, "%s counts former members: %s.", name, stale);
+            findings.addConsumerNotIntact(IV105, stream, consumer, "%s counts former members: %s.", name, stale);
         }
         List<Member> lagging = members.stream()
                 .filter(m -> context.membership().isLagging(m) && m.now().lag() > NORMAL_LAG_LIMIT)
@@ -124,11 +124,12 @@ final class ConsumerChecks {
         long streamEnd = stream.maxOverReplicas(StreamState.Replica::lastSequence);
         long consumerEnd = Math.max(position.ackFloor(), position.delivered());
         if (position.ackFloor() > position.delivered()) {
-            findings.addConsumerProblem(IV210, stream, consumer, """
+            findings.addConsumerNotIntact(
+                    IV210, stream, consumer, """
                     Messages up to %s are acknowledged in %s, but only messages up to %s were
                     delivered.""", position.ackFloor(), name, position.delivered());
-        } else if (consumerEnd > streamEnd && context.isIdle(stream)) {
-            findings.addConsumerProblem(
+        } else if (consumerEnd > streamEnd && context.isProvenIdle(stream)) {
+            findings.addConsumerNotIntact(
                     IV210,
                     stream,
                     consumer,
@@ -180,7 +181,7 @@ final class ConsumerChecks {
             ConsumerState.Now oldPosition = before.now();
             ConsumerState.Now position = current.map(ConsumerState::now).orElse(null);
             if (current.isEmpty()) {
-                findings.addConsumerProblem(
+                findings.addConsumerNotIntact(
                         IV301, baseline, before, "`%s` existed before and no longer exists.", before.name());
             } else if (oldPosition != null && position == null) {
                 findings.addUnknown(
@@ -190,7 +191,7 @@ final class ConsumerChecks {
                         before.name(),
                         oldPosition.ackFloor());
             } else if (oldPosition != null && position != null && position.ackFloor() < oldPosition.ackFloor()) {
-                findings.addConsumerProblem(
+                findings.addConsumerNotIntact(
                         IV303,
                         baseline,
                         before,

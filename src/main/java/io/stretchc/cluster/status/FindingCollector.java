@@ -117,7 +117,7 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
 
     /** Reports a problem of a consumer. {@code status} lists it under the stream. */
     @FormatMethod
-    void addConsumerProblem(
+    void addConsumerNotIntact(
             Invariant invariant,
             StreamState stream,
             ConsumerState consumer,

@@ -98,7 +98,7 @@ record Headline(StatusInputs inputs) {
                 ? ""
                 : " (not " + Messages.quoteAll(unreachable) + ")";
         long standIns = runningStandbys().getOrDefault(Role.STAND_IN, List.of()).stream()
-                .filter(n -> inputs.context().cluster().server(n).isPresent())
+                .filter(n -> inputs.context().declaredCluster().server(n).isPresent())
                 .count();
         long responding = inputs.declaredServerCount() - unreachable.size() - partiallyObserved - standIns;
         return format("%s of %s [server answers|servers answer]%s", responding, inputs.declaredServerCount(), names);

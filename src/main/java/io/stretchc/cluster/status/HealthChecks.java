@@ -51,7 +51,9 @@ public final class HealthChecks {
             LinkChecks::checkCertificates,
             StreamChecks::checkDeclaredStreamsExist);
 
-    /** Run for each stream that has a replica on a reachable server. */
+    /**
+     * Run for each stream that can be checked. {@link #runChecks} adds the site spread and the baseline comparisons.
+     */
     private static final List<StreamCheck> STREAM_CHECKS = List.of(
             StreamChecks::checkListed,
             StreamChecks::checkLeader,
@@ -118,7 +120,7 @@ public final class HealthChecks {
         CLUSTER_CHECKS.forEach(check -> check.run(context, findings));
         for (StreamState stream : context.snapshot().streams()) {
             int problemsBefore = findings.problems().size();
-            if (StreamChecks.isObserved(context, stream)) {
+            if (StreamChecks.canRunStreamChecks(context, stream)) {
                 STREAM_CHECKS.forEach(check -> check.run(context, stream, findings));
             } else {
                 StreamChecks.reportUnobserved(context, stream, findings);

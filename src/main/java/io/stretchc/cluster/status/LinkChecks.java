@@ -68,7 +68,7 @@ final class LinkChecks {
             }
         }
         if (!missingRoutes.isEmpty()) {
-            List<SiteName> sites = context.cluster().sitesOf(servers);
+            List<SiteName> sites = context.declaredCluster().sitesOf(servers);
             findings.addClusterProblem(
                     IV402,
                     ROUTE_MISSING,
@@ -91,7 +91,7 @@ final class LinkChecks {
     }
 
     static void checkGateways(CheckContext context, FindingCollector findings) {
-        GatewaySpec gateway = context.cluster().gateway();
+        GatewaySpec gateway = context.declaredCluster().gateway();
         if (gateway == null) {
             return;
         }
@@ -103,7 +103,8 @@ final class LinkChecks {
                         .server(name)
                         .filter(ServerState::hasGatewayListener)
                         .isEmpty());
-        for (GatewaySpec.Remote remote : gateway.remotesExcept(context.cluster().name())) {
+        for (GatewaySpec.Remote remote :
+                gateway.remotesExcept(context.declaredCluster().name())) {
             List<ServerName> disconnected = linksByServer.entrySet().stream()
                     .filter(entry -> !entry.getValue().gateways().contains(remote.name()))
                     .map(Map.Entry::getKey)

@@ -41,8 +41,8 @@ public final class MembershipView {
         snapshot.servers().stream()
                 .filter(s -> s.cluster().equals(name) && !s.isGreetingOnly())
                 .forEach(s -> respondingByPeer.putIfAbsent(s.peer(), s));
-        snapshot.partners().forEach(s -> partners.putIfAbsent(s.peer(), s));
-        partiallyObserved = snapshot.unheard();
+        snapshot.connectedClusterVoters().forEach(s -> partners.putIfAbsent(s.peer(), s));
+        partiallyObserved = snapshot.partiallyObservedServers();
         for (ServerModel server : cluster.all().toList()) {
             SortedMap<String, ServerModel> byPeer = server.role() == Role.STAND_IN ? standIns : declared;
             byPeer.putIfAbsent(server.name().peerId(), server);
@@ -91,7 +91,7 @@ public final class MembershipView {
     }
 
     /** Returns whether a member is neither alive nor partially observed. */
-    public boolean isUnreachable(Member member) {
+    public boolean isDownOrJetStreamDisabled(Member member) {
         return !isAlive(member) && !member.isAnyOf(partiallyObserved);
     }
 
@@ -106,7 +106,7 @@ public final class MembershipView {
     }
 
     /** Returns whether a member is stale: the topology does not declare it, or it was removed from the meta group. */
-    public boolean isStale(Member member) {
+    public boolean isRemovedOrUndeclared(Member member) {
         return !isKnownPeer(member.peer()) || (meta.now().leader() != null && !meta.hasMember(member.peer()));
     }
 

@@ -37,7 +37,7 @@ final class MetaChecks {
     private MetaChecks() {}
 
     static void checkMetaGroup(CheckContext context, FindingCollector findings) {
-        if (!context.cluster().hasMetaGroup()) {
+        if (!context.declaredCluster().hasMetaGroup()) {
             return;
         }
         checkQuorum(context, findings);
@@ -80,7 +80,7 @@ final class MetaChecks {
     /** Compares the leader's list of members, which is authoritative, with the topology. */
     private static void checkMembers(CheckContext context, FindingCollector findings) {
         MetaGroup meta = context.snapshot().meta();
-        List<ServerName> voters = ServerModel.names(context.cluster().voters());
+        List<ServerName> voters = ServerModel.names(context.declaredCluster().voters());
         List<ServerName> absent =
                 voters.stream().filter(n -> !meta.hasMember(n)).sorted().toList();
         List<Member> extra = meta.members().stream()
@@ -130,14 +130,14 @@ final class MetaChecks {
         return context.membership().sharesMetaGroup()
                 && members.stream().noneMatch(context.membership()::isLagging)
                 && members.stream()
-                        .filter(context.membership()::isUnreachable)
+                        .filter(context.membership()::isDownOrJetStreamDisabled)
                         .allMatch(m -> context.topology().everyName().stream().noneMatch(m::is));
     }
 
     private static void checkMembersCurrent(CheckContext context, FindingCollector findings) {
         MetaGroup meta = context.snapshot().meta();
         List<Member> unreachable = meta.members().stream()
-                .filter(context.membership()::isUnreachable)
+                .filter(context.membership()::isDownOrJetStreamDisabled)
                 .toList();
         if (!unreachable.isEmpty()) {
             int remaining = meta.size() - unreachable.size();

@@ -48,7 +48,7 @@ public record MetaStatus(
                 .anyMatch(s -> s.now().meta() != null && s.now().meta().rescue());
         int quorum = rescue ? context.snapshot().quorum() : majority;
         List<Member> running = group.members().stream()
-                .filter(m -> !context.membership().isUnreachable(m))
+                .filter(m -> !context.membership().isDownOrJetStreamDisabled(m))
                 .toList();
         int live = leader == null ? countVoters(context) : running.size();
         int faultTolerance = Math.max(0, live - quorum);
@@ -86,7 +86,7 @@ public record MetaStatus(
      * and at best all together up to 2.12.13 and 2.14.3.
      */
     private static int countVoters(CheckContext context) {
-        List<ServerName> declared = ServerModel.names(context.cluster().voters());
+        List<ServerName> declared = ServerModel.names(context.declaredCluster().voters());
         SortedSet<ServerName> members = context.snapshot().metaMembers(declared).orElse(new TreeSet<>(declared));
         List<ServerState> voting = context.membership().responding().stream()
                 .filter(MetaStatus::mayBeInMetaGroup)

@@ -17,7 +17,9 @@ import java.util.Optional;
 public record Partition(ClusterSnapshot snapshot) {
     /** The servers of this partition. The snapshot may also list servers that only accept connections. */
     public List<ServerState> servers() {
-        return snapshot.members().stream().filter(s -> !s.isGreetingOnly()).toList();
+        return snapshot.ownClusterServers().stream()
+                .filter(s -> !s.isGreetingOnly())
+                .toList();
     }
 
     /** Returns whether the process with this server id is in this partition. */

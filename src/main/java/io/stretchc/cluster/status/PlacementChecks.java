@@ -39,7 +39,7 @@ final class PlacementChecks {
      * Compares a stream with its declaration. An undeclared stream is compared with what a plan noted in its metadata.
      */
     static void checkConfiguration(CheckContext context, StreamState stream, FindingCollector findings) {
-        StreamSpec spec = context.declared().find(stream).orElse(null);
+        StreamSpec spec = context.declaredStreams().find(stream).orElse(null);
         StreamConfig actual = stream.config();
         if (spec == null) {
             int originalReplicas =
@@ -55,9 +55,10 @@ final class PlacementChecks {
         var differences = new ArrayList<String>();
         addIfDifferent(differences, "replicas", List.of(actual.replicas()), List.of(spec.replicas()));
         List<String> tags = Tag.normalizeAll(actual.placementTags());
-        List<String> wanted = context.declared().placementTags(spec);
-        Optional<Placement> fallback =
-                tags.equals(wanted) ? Optional.empty() : context.declared().findFallback(spec, tags);
+        List<String> wanted = context.declaredStreams().placementTags(spec);
+        Optional<Placement> fallback = tags.equals(wanted)
+                ? Optional.empty()
+                : context.declaredStreams().findFallback(spec, tags);
         if (fallback.isPresent()) {
             String name = fallback.get().name().text();
             findings.addStreamProblem(IV205, ON_FALLBACK, stream, List.of(), """
@@ -98,12 +99,12 @@ final class PlacementChecks {
 
     /** Checks the replicas against the declared placement, if the stream is configured with another one. */
     private static void checkDeclaredPlacement(CheckContext context, StreamState stream, FindingCollector findings) {
-        List<String> wanted = context.declared()
+        List<String> wanted = context.declaredStreams()
                 .find(stream)
-                .map(context.declared()::placementTags)
+                .map(context.declaredStreams()::placementTags)
                 .orElse(List.of());
-        List<Member> misplaced =
-                context.membership().filterByServer(stream.members(), s -> !Tag.matches(s.placementTags(), wanted));
+        List<Member> misplaced = context.membership()
+                .filterByServer(stream.members(), s -> !Tag.matches(s.tagsWithoutNoStreams(), wanted));
         if (!misplaced.isEmpty()
                 && !wanted.equals(Tag.normalizeAll(stream.config().placementTags()))) {
             findings.addConsequence(
@@ -119,8 +120,8 @@ final class PlacementChecks {
     static void checkPlacement(CheckContext context, StreamState stream, FindingCollector findings) {
         checkDeclaredPlacement(context, stream, findings);
         List<String> wanted = stream.config().placementTags();
-        List<Member> misplaced =
-                context.membership().filterByServer(stream.members(), s -> !Tag.matches(s.placementTags(), wanted));
+        List<Member> misplaced = context.membership()
+                .filterByServer(stream.members(), s -> !Tag.matches(s.tagsWithoutNoStreams(), wanted));
         if (!misplaced.isEmpty() && !wanted.isEmpty()) {
             findings.addStreamProblem(
                     IV207,
@@ -146,7 +147,7 @@ final class PlacementChecks {
 
     /** Checks that no two replicas share a unique tag. A placement that names such a tag is exempt (2.9 to 2.15). */
     static void checkUniqueTags(CheckContext context, StreamState stream, FindingCollector findings) {
-        String prefix = Tag.normalize(context.cluster().uniqueTag().prefix());
+        String prefix = Tag.normalize(context.declaredCluster().uniqueTag().prefix());
         if (prefix.isEmpty()
                 || stream.config().placementTags().stream()
                         .anyMatch(t -> Tag.normalize(t).startsWith(prefix))) {
@@ -170,7 +171,8 @@ final class PlacementChecks {
     /** Checks that the leader is in its preferred site, if a replica runs there. Elections ignore the preference. */
     static void checkLeaderSite(CheckContext context, StreamState stream, FindingCollector findings) {
         ServerName leader = stream.now().leader();
-        Optional<SiteName> preferredSite = context.declared().find(stream).flatMap(context.declared()::preferredSite);
+        Optional<SiteName> preferredSite =
+                context.declaredStreams().find(stream).flatMap(context.declaredStreams()::preferredSite);
         if (leader != null
                 && preferredSite.isPresent()
                 && !context.homeSiteOf(leader).equals(preferredSite)
@@ -201,7 +203,7 @@ final class PlacementChecks {
         if (stream.members().size() < 2 || sites.size() != 1) {
             return;
         }
-        boolean undeclared = context.declared().find(stream).isEmpty();
+        boolean undeclared = context.declaredStreams().find(stream).isEmpty();
         boolean matchesOtherSites = hasMatchingServerOutside(context, sites, tags);
         int replicas = stream.members().size();
         String summary =
@@ -218,7 +220,7 @@ final class PlacementChecks {
             String cause = matchesOtherSites ? "although servers in other sites match its placement" : text("""
                             the only site that matches its placement %s. The topology does not declare the stream, so a
                             recovery or an evacuation may have left it there""", tags);
-            String command = context.declared()
+            String command = context.declaredStreams()
                     .findSpreadingTags(replicas)
                     .filter(o -> undeclared)
                     .map(t -> ": `nats stream edit " + DisplayedArgument.quote(stream.name()) + " "

@@ -55,9 +55,9 @@ public enum ProblemKind {
     @JsonProperty("copying_stalled")
     COPYING_STALLED(Scope.STREAM, Severity.DEGRADING, "copying stalled"),
     @JsonProperty("origin_behind")
-    ORIGIN_BEHIND(Scope.STREAM, Severity.DEGRADING, "ahead of its origin"),
+    AHEAD_OF_ORIGIN(Scope.STREAM, Severity.DEGRADING, "ahead of its origin"),
     @JsonProperty("origin_ahead")
-    ORIGIN_AHEAD(Scope.STREAM, Severity.DEGRADING, "behind its origin"),
+    LAGS_ORIGIN(Scope.STREAM, Severity.DEGRADING, "behind its origin"),
     @JsonProperty("no_room")
     REPLICA_STORAGE_FULL(Scope.STREAM, Severity.DEGRADING, "no room"),
     @JsonProperty("stays_behind")
@@ -195,7 +195,7 @@ public enum ProblemKind {
     }
 
     /** Returns whether everything works, so that the problem does not make a cluster degraded. */
-    public boolean isHarmless() {
+    public boolean isNonDegrading() {
         return severity == Severity.HARMLESS;
     }
 }

@@ -32,7 +32,7 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
                 ? snapshot.streams().stream().flatMap(s -> s.members().stream())
                 : snapshot.meta().members().stream();
         Set<ServerName> present = Stream.concat(
-                        snapshot.members().stream().map(ServerState::name),
+                        snapshot.ownClusterServers().stream().map(ServerState::name),
                         members.flatMap(m -> Stream.ofNullable(m.name())))
                 .collect(Collectors.toSet());
         var notes = new ArrayList<String>();

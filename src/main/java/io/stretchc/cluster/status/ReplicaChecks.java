@@ -5,11 +5,11 @@ import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV211;
 import static io.stretchc.cluster.status.Invariant.IV301;
 import static io.stretchc.cluster.status.Invariant.IV302;
+import static io.stretchc.cluster.status.ProblemKind.AHEAD_OF_ORIGIN;
 import static io.stretchc.cluster.status.ProblemKind.COPYING_STALLED;
+import static io.stretchc.cluster.status.ProblemKind.LAGS_ORIGIN;
 import static io.stretchc.cluster.status.ProblemKind.LEADER_BEHIND;
 import static io.stretchc.cluster.status.ProblemKind.MESSAGES_LOST;
-import static io.stretchc.cluster.status.ProblemKind.ORIGIN_AHEAD;
-import static io.stretchc.cluster.status.ProblemKind.ORIGIN_BEHIND;
 import static io.stretchc.cluster.status.ProblemKind.ORIGIN_UNREACHABLE;
 import static io.stretchc.cluster.status.ProblemKind.REPLICAS_DIFFER;
 
@@ -55,7 +55,7 @@ final class ReplicaChecks {
         String description = replicas.stream()
                 .map(c -> Messages.quote(c.server()) + " has " + describeMessages(c))
                 .collect(Collectors.joining("; "));
-        if (context.isIdle(stream)) {
+        if (context.isProvenIdle(stream)) {
             findings.addStreamProblem(
                     IV209,
                     REPLICAS_DIFFER,
@@ -99,14 +99,14 @@ final class ReplicaChecks {
                 + "`, and when the stream has them, `nats stream" + " cluster step-down " + name + "`.";
         for (StreamState.Origin origin : stream.now().origins()) {
             String text = origin.describe();
-            boolean originHasLeader = context.snapshot().unheard(stream).stream()
+            boolean originHasLeader = context.snapshot().disconnectedOrigins(stream).stream()
                     .anyMatch(o -> o.name().equals(origin.name()));
             if (origin.isDisconnected()) {
                 findings.addStreamProblem(
                         IV211, originHasLeader ? COPYING_STALLED : ORIGIN_UNREACHABLE, stream, List.of(), "%s", text);
             } else if (origin.isLagging()) {
                 String remedy = hasOneMember ? " If this number does not fall within 5 minutes" + scaleUpRemedy : "";
-                findings.addStreamProblem(IV211, ORIGIN_AHEAD, stream, List.of(), "%s%s", text, remedy);
+                findings.addStreamProblem(IV211, LAGS_ORIGIN, stream, List.of(), "%s%s", text, remedy);
             }
         }
     }
@@ -129,9 +129,9 @@ final class ReplicaChecks {
         long mirrorEnd = lastSequence(stream);
         long originEnd = lastSequence(origin);
         if (mirrorEnd > originEnd + StreamState.Origin.NORMAL_LAG_LIMIT
-                || (mirrorEnd > originEnd && context.isIdle(origin))) {
+                || (mirrorEnd > originEnd && context.isProvenIdle(origin))) {
             findings.addStreamProblem(
-                    IV211, ORIGIN_BEHIND, stream, List.of(), """
+                    IV211, AHEAD_OF_ORIGIN, stream, List.of(), """
                     The stream ends at %s, but `%s`, which it mirrors, ends at %s. So the origin lacks messages, and
                     nothing is copied before it has passed %s. Keep this copy, and create a mirror under another name
                     beside it.""", mirrorEnd, origin.name(), originEnd, mirrorEnd);

@@ -12,7 +12,7 @@ public final class RunningStandbys {
 
     /** Returns the topology as if it declared the running ones. They are matched by name and tags. */
     public static ResolvedTopology addTo(ResolvedTopology topology, ClusterSnapshot snapshot) {
-        return snapshot.release()
+        return snapshot.oldestVersion()
                 .map(version -> topology.withStandbys(new DerivedStandbys(topology, version)
                         .all().stream()
                                 .filter(standby -> isRunning(standby, snapshot))

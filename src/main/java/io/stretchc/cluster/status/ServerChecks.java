@@ -65,8 +65,8 @@ final class ServerChecks {
         List<ServerName> standbys = names(membership.runningStandbys());
         findings.addProblemOfServers(
                 IV106, STANDBY_RUNNING, standbys, "These reserves (arbiters, stand-ins or replacements) are running: ");
-        List<ServerName> selfDisabled = context.snapshot().switchedOff();
-        List<ServerName> disabled = ServerModel.names(context.cluster().voters()).stream()
+        List<ServerName> selfDisabled = context.snapshot().metaMembersWithJetStreamDisabled();
+        List<ServerName> disabled = ServerModel.names(context.declaredCluster().voters()).stream()
                 .filter(n -> membership.server(n).map(ServerState::jetstream).equals(Optional.of(JetStream.DISABLED)))
                 .toList();
         findings.addProblemOfServers(
@@ -106,7 +106,7 @@ final class ServerChecks {
      * Checks the versions. The oldest server limits the cluster, and the topology was validated for one version only.
      */
     static void checkVersions(CheckContext context, FindingCollector findings) {
-        ServerVersion declared = context.cluster().version();
+        ServerVersion declared = context.declaredCluster().version();
         ServerVersion unsupported = context.census().unsupportedVersion();
         if (unsupported != null) {
             findings.addClusterProblem(

@@ -32,12 +32,12 @@ record StatusInputs(
     }
 
     int declaredServerCount() {
-        return context.cluster().servers().size();
+        return context.declaredCluster().servers().size();
     }
 
-    /** Counts the streams that make the cluster degraded. */
+    /** Counts the streams that have a degrading or a transient problem. */
     long countUnhealthyStreams() {
-        return countStreamsWith(t -> !t.kind().isHarmless() && !t.kind().isInconclusive());
+        return countStreamsWith(t -> !t.kind().isNonDegrading() && !t.kind().isInconclusive());
     }
 
     long countCatchingUp() {
@@ -48,7 +48,7 @@ record StatusInputs(
     boolean hasNoDegradingProblem() {
         return problems.stream()
                 .map(Problem::kind)
-                .allMatch(r -> r.isTransient() || r.isHarmless() || r.isInconclusive());
+                .allMatch(r -> r.isTransient() || r.isNonDegrading() || r.isInconclusive());
     }
 
     boolean hasProblem(ProblemKind kind) {

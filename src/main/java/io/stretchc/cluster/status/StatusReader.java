@@ -67,7 +67,7 @@ public final class StatusReader {
         var inputs = new StatusInputs(context, meta, sites, servers, problems, describeDuplicates(context), split);
         var headline = new Headline(inputs);
         long undeclared = context.snapshot().streams().stream()
-                .filter(s -> context.declared().find(s).isEmpty())
+                .filter(s -> context.declaredStreams().find(s).isEmpty())
                 .count();
         var next = new ArrayList<NextStep>();
         survey.describeUnqueried().ifPresent(caveat -> next.add(NextStep.manual(caveat)));
@@ -85,7 +85,7 @@ public final class StatusReader {
                     NextStep.Kind.VERIFY, "Check the invariants one by one:", "stretchc verify " + commandSuffix));
         }
         return new ClusterStatus(
-                context.cluster().name(),
+                context.declaredCluster().name(),
                 headline.state(),
                 headline.sentence(),
                 meta,
@@ -124,7 +124,7 @@ public final class StatusReader {
     }
 
     private static SiteStatus siteStatus(CheckContext context, Site site) {
-        List<ServerName> expected = ServerModel.names(context.cluster().serversIn(site.name()));
+        List<ServerName> expected = ServerModel.names(context.declaredCluster().serversIn(site.name()));
         long reachable = context.membership().responding().stream()
                 .filter(s -> expected.contains(s.name())
                         && context.membership().isDeclaredAs(s, m -> m.role() == Role.SERVER))
@@ -148,13 +148,13 @@ public final class StatusReader {
     private static boolean isPartitioned(CheckContext context, ServerName name) {
         return context.census().partitioned().contains(name)
                 || (context.census().duplicates().contains(name)
-                        && context.snapshot().members().stream()
+                        && context.snapshot().ownClusterServers().stream()
                                 .anyMatch(s -> s.name().equals(name) && s.isGreetingOnly()));
     }
 
     /** Returns the declared servers, then undeclared ones. A stand-in appears in the row of the server it replaces. */
     private static List<ServerStatus> serverStatuses(CheckContext context) {
-        Stream<ServerStatus> declared = context.cluster().servers().stream()
+        Stream<ServerStatus> declared = context.declaredCluster().servers().stream()
                 .sorted(Comparator.comparing(ServerModel::name))
                 .map(m -> serverStatus(
                         context,
@@ -162,7 +162,7 @@ public final class StatusReader {
                         m,
                         context.membership().server(m.name()).orElse(null)));
         Stream<ServerStatus> others = context.membership().responding().stream()
-                .filter(s -> context.cluster().server(s.name()).isEmpty())
+                .filter(s -> context.declaredCluster().server(s.name()).isEmpty())
                 .map(s -> serverStatus(context, s.name(), null, s));
         return Stream.concat(declared, others).toList();
     }
@@ -211,7 +211,7 @@ public final class StatusReader {
         Stream<ServerName> former = context.topology().source().sites().stream()
                 .flatMap(s -> s.servers().stream())
                 .map(s -> new ServerName(s.name().text()))
-                .filter(n -> context.cluster().server(n).isEmpty());
+                .filter(n -> context.declaredCluster().server(n).isEmpty());
         return Stream.concat(context.membership().unreachable().stream(), former)
                 .anyMatch(gap::isAboutServer);
     }

@@ -58,7 +58,7 @@ final class StreamChecks {
     /** Checks that every declared stream is in the snapshot. */
     static void checkDeclaredStreamsExist(CheckContext context, FindingCollector findings) {
         int unreachable = context.membership().unreachable().size();
-        for (StreamSpec spec : context.declared().all()) {
+        for (StreamSpec spec : context.declaredStreams().all()) {
             String account = spec.account().text();
             String name = spec.name().text();
             if (context.snapshot().stream(account, name).isPresent()) {
@@ -85,7 +85,7 @@ final class StreamChecks {
     }
 
     /** Returns whether enough of a stream was observed for the other checks to run. */
-    static boolean isObserved(CheckContext context, StreamState stream) {
+    static boolean canRunStreamChecks(CheckContext context, StreamState stream) {
         return !mayHaveUnobservedLeader(context, stream)
                 && stream.members().stream().anyMatch(context.membership()::isAlive);
     }
@@ -99,11 +99,11 @@ final class StreamChecks {
     static void reportUnobserved(CheckContext context, StreamState stream, FindingCollector findings) {
         List<Member> members = stream.members();
         String offlineReason = stream.now().offlineReason();
-        List<ServerName> jetStreamOff = possibleHolders(context.snapshot().switchedOff(), members);
+        List<ServerName> jetStreamOff = possibleHolders(context.snapshot().metaMembersWithJetStreamDisabled(), members);
         List<ServerName> partitioned = possibleHolders(context.census().partitioned(), members);
         boolean mayBelongToConnectedCluster = members.isEmpty()
-                && context.cluster().gateway() != null
-                && context.declared().find(stream).isEmpty()
+                && context.declaredCluster().gateway() != null
+                && context.declaredStreams().find(stream).isEmpty()
                 && context.snapshot().meta().members().stream()
                         .anyMatch(m -> !context.membership().isKnownPeer(m.peer()));
         if (mayHaveUnobservedLeader(context, stream)) {
@@ -222,7 +222,7 @@ final class StreamChecks {
                 cause);
         findings.addUnknown(IV209, CheckContext.subject(stream), "The stream has no leader that could tell.");
         List<Member> unreachable = stream.members().stream()
-                .filter(context.membership()::isUnreachable)
+                .filter(context.membership()::isDownOrJetStreamDisabled)
                 .toList();
         if (!unreachable.isEmpty()) {
             findings.addConsequence(IV203, stream, "%s [does|do] not answer.", unreachable);
@@ -292,8 +292,9 @@ final class StreamChecks {
     }
 
     static void checkFormerMembers(CheckContext context, StreamState stream, FindingCollector findings) {
-        List<Member> stale =
-                stream.members().stream().filter(context.membership()::isStale).toList();
+        List<Member> stale = stream.members().stream()
+                .filter(context.membership()::isRemovedOrUndeclared)
+                .toList();
         if (!stale.isEmpty()) {
             findings.addStreamProblem(IV105, STALE_PEER, stream, stale, "The stream counts former members: %s.", stale);
         }
@@ -305,8 +306,8 @@ final class StreamChecks {
         }
         int total = stream.members().size();
         List<Member> unreachable = stream.members().stream()
-                .filter(m -> context.membership().isUnreachable(m)
-                        && !context.membership().isStale(m))
+                .filter(m -> context.membership().isDownOrJetStreamDisabled(m)
+                        && !context.membership().isRemovedOrUndeclared(m))
                 .toList();
         if (!unreachable.isEmpty()) {
             int remaining = total - unreachable.size();
@@ -330,7 +331,8 @@ final class StreamChecks {
                     tolerance);
             // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
             if (stream.now().replicas().stream().allMatch(c -> c.lastSequence() == 0)
-                    && unreachable.stream().allMatch(m -> m.now().active().isZero())) {
+                    && unreachable.stream()
+                            .allMatch(m -> m.now().sinceLastContact().isZero())) {
                 findings.addStreamProblem(IV203, ONLY_EMPTY_REPLICAS_REACHABLE, stream, unreachable, """
                         The copies that answer never held a message. If the stream had any, only %s can have them:
                         servers that come back empty elect a leader and begin anew.""", unreachable);

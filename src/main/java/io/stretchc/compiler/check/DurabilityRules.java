@@ -23,7 +23,7 @@ final class DurabilityRules implements Rule {
         boolean isBackbone = base.equals(Path.ROOT);
         int voters = cluster.voters().size();
         long withDefault = cluster.voters().stream()
-                .filter(s -> s.syncInterval() == null && !s.doubtful())
+                .filter(s -> s.syncInterval() == null && !s.hasSchemaErrors())
                 .count();
         if (withDefault == 0) {
             return;

@@ -100,7 +100,7 @@ final class FallbackRules implements Rule {
             boolean unclear = candidates.hasDoubtfulServer()
                     || !candidates.uniqueTagEnforced()
                     || candidates.maxReplicas() < replicas;
-            if (unclear || topology.backbone().voters().stream().anyMatch(ServerModel::doubtful)) {
+            if (unclear || topology.backbone().voters().stream().anyMatch(ServerModel::hasSchemaErrors)) {
                 return; // Other rules report the cause.
             }
             path.forEachItem(placement.fallbacks(), (name, namePath) -> {

@@ -23,7 +23,7 @@ final class LimitRules implements Rule {
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
             Optional<ServerModel> invalid = cluster.all()
-                    .filter(s -> !s.doubtful() && maxPayload(s) > maxPending(s))
+                    .filter(s -> !s.hasSchemaErrors() && maxPayload(s) > maxPending(s))
                     .findFirst();
             if (invalid.isPresent()) {
                 ServerModel server = invalid.get();

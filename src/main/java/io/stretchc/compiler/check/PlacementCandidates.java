@@ -36,7 +36,7 @@ record PlacementCandidates(
         String prefix = cluster.uniqueTag().prefix();
         boolean unique = tags.stream().noneMatch(t -> Tag.disablesUniqueness(t, prefix));
         List<ServerModel> matching = cluster.voters().stream()
-                .filter(s -> s.doubtful() || Tag.matches(s.tags(), tags))
+                .filter(s -> s.hasSchemaErrors() || Tag.matches(s.tags(), tags))
                 .toList();
         ToIntFunction<List<ServerModel>> maxReplicas =
                 servers -> unique ? countDistinctUniqueValues(servers, prefix) : servers.size();
@@ -68,7 +68,7 @@ record PlacementCandidates(
     }
 
     boolean hasDoubtfulServer() {
-        return matching.stream().anyMatch(ServerModel::doubtful);
+        return matching.stream().anyMatch(ServerModel::hasSchemaErrors);
     }
 
     int maxReplicasIn(SiteName site) {
@@ -80,7 +80,7 @@ record PlacementCandidates(
         var values = new HashSet<String>();
         int doubtful = 0;
         for (ServerModel server : servers) {
-            if (server.doubtful()) {
+            if (server.hasSchemaErrors()) {
                 doubtful++;
             } else {
                 uniqueValues(server, prefix).stream().findFirst().ifPresent(values::add);

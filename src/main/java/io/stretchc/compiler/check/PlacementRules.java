@@ -92,7 +92,7 @@ final class PlacementRules implements Rule {
             String prefix = cluster.uniqueTag().prefix();
             for (ServerModel server : cluster.servers()) {
                 List<String> values = PlacementCandidates.uniqueValues(server, prefix);
-                if (server.votes() && values.isEmpty() && !server.doubtful()) {
+                if (server.votes() && values.isEmpty() && !server.hasSchemaErrors()) {
                     String effect = cluster.isStandalone()
                             ? ". It runs alone, where unique tags do nothing"
                             : ", so no stream is ever placed on it";

@@ -95,7 +95,8 @@ final class TlsRules implements Rule {
             return;
         }
         List<ServerModel> announcedByAddress = cluster.all()
-                .filter(s -> !s.doubtful() && !IP_ADDRESS.matcher(s.host()).matches())
+                .filter(s ->
+                        !s.hasSchemaErrors() && !IP_ADDRESS.matcher(s.host()).matches())
                 .filter(s -> !s.advertise() && s.extra().block("cluster").get("advertise") == null)
                 .toList();
         if (!announcedByAddress.isEmpty()) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param votes whether it runs JetStream, and so is a peer of the meta group
  * @param tags as written, in order; arbiters and stand-ins always have the tag that excludes streams
  * @param path its position in the topology
- * @param doubtful whether a schema error makes its values unreliable
+ * @param hasSchemaErrors whether a schema error makes its values unreliable
  */
 public record ServerModel(
         ServerName name,
@@ -41,7 +41,7 @@ public record ServerModel(
         List<String> tags,
         Setting.Block extra,
         Path path,
-        boolean doubtful) {
+        boolean hasSchemaErrors) {
     public ServerModel {
         tags = role.votesOnly() && tags.stream().map(Tag::normalize).noneMatch(Tag.NO_STREAMS::equals)
                 ? Stream.concat(tags.stream(), Stream.of(Tag.NO_STREAMS)).toList()
@@ -112,7 +112,7 @@ public record ServerModel(
                 tags,
                 extra,
                 path,
-                doubtful);
+                hasSchemaErrors);
     }
 
     /**

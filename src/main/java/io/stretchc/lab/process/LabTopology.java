@@ -261,7 +261,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 server.tags(),
                 retainedSettings(server.extra()),
                 server.path(),
-                server.doubtful());
+                server.hasSchemaErrors());
     }
 
     /**

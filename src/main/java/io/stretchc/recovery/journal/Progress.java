@@ -112,22 +112,22 @@ public final class Progress {
     }
 
     /** Returns whether nothing is left to do for the step: it was applied or skipped. */
-    public boolean done(StepId step) {
+    public boolean isDone(StepId step) {
         return hasEntry(step, Entry.Done.class);
     }
 
     /** Returns whether the step's own call was made or announced. Repairs do not count. */
-    public boolean called(StepId step) {
+    public boolean wasCalled(StepId step) {
         return hasEntry(step, Entry.Call.class);
     }
 
     /** Returns whether content of the step's backup was sent, or its sending announced. */
-    public boolean sending(StepId step) {
+    public boolean hasBegunSending(StepId step) {
         return hasEntry(step, Entry.Send.class);
     }
 
     /** Returns whether any call of a step or a repair was made or announced; before that, nothing can have changed. */
-    public boolean anyCalled() {
+    public boolean hasAnyCall() {
         return last.containsKey(Entry.Call.class) || hasAnyRepair();
     }
 
@@ -142,12 +142,36 @@ public final class Progress {
     }
 
     public StepState state(StepId step) {
-        if (done(step)) {
+        if (isDone(step)) {
             return skipped.contains(step) ? StepState.SKIPPED : StepState.DONE;
         }
         if (stopped().map(Stopped::step).filter(step::equals).isPresent()) {
             return StepState.STOPPED;
         }
         return hasEntry(step, Entry.Begin.class) ? StepState.RUNNING : StepState.TO_DO;
+    }
+
+    /** @deprecated Use {@link #hasAnyCall}. */
+    @Deprecated
+    public boolean anyCalled() {
+        return hasAnyCall();
+    }
+
+    /** @deprecated Use {@link #wasCalled}. */
+    @Deprecated
+    public boolean called(StepId step) {
+        return wasCalled(step);
+    }
+
+    /** @deprecated Use {@link #isDone}. */
+    @Deprecated
+    public boolean done(StepId step) {
+        return isDone(step);
+    }
+
+    /** @deprecated Use {@link #hasBegunSending}. */
+    @Deprecated
+    public boolean sending(StepId step) {
+        return hasBegunSending(step);
     }
 }

@@ -48,7 +48,7 @@ public record Plan(
         return new Plan(
                 new Scenario.Converge(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 input.topology().backbone().name(),
-                input.snapshot().release().orElseGet(KnownVersions::newest),
+                input.snapshot().oldestVersion().orElseGet(KnownVersions::newest),
                 input.source(),
                 input.fingerprint(),
                 new Strategy(null, reason),
@@ -66,7 +66,7 @@ public record Plan(
     }
 
     /** Returns whether this step is the point of no return. */
-    public boolean turnsAt(Step step) {
+    public boolean isPointOfNoReturn(Step step) {
         return pointOfNoReturn != null && step.id().text().equals(pointOfNoReturn.text());
     }
 
@@ -81,7 +81,7 @@ public record Plan(
     }
 
     /** Returns the sites whose loss the operator must confirm. */
-    public List<SiteName> attested() {
+    public List<SiteName> sitesToAttest() {
         return steps.stream()
                 .filter(s -> s.action().completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION)
                 .flatMap(s -> Stream.ofNullable(s.action().site()))
@@ -98,4 +98,16 @@ public record Plan(
     public record Source(
             @JsonProperty("file") String file,
             @JsonProperty("hash") @Stored(mayBeEmpty = true) String hash) {}
+
+    /** @deprecated Use {@link #isPointOfNoReturn}. */
+    @Deprecated
+    public boolean turnsAt(Step step) {
+        return isPointOfNoReturn(step);
+    }
+
+    /** @deprecated Use {@link #sitesToAttest}. */
+    @Deprecated
+    public List<SiteName> attested() {
+        return sitesToAttest();
+    }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param fingerprint the fingerprint of the snapshot
  * @param technique the requested technique for restoring the quorum; null to choose the best for the version
  * @param backups the newest usable backup of each stream that has one
- * @param unused a sentence for each backup that was found but cannot be used
+ * @param unusableBackupReasons a sentence for each backup that was found but cannot be used
  */
 public record PlanInput(
         ResolvedTopology topology,
@@ -33,25 +33,25 @@ public record PlanInput(
         String fingerprint,
         @Nullable Technique technique,
         SortedMap<StreamId, Backup> backups,
-        List<String> unused) {
+        List<String> unusableBackupReasons) {
     /** Returns this input with running replacements declared in the place of the servers that they replaced. */
-    public PlanInput asItRuns() {
+    public PlanInput withRunningReplacements() {
         return with(ReplacementResolver.of(topology, snapshot).topology());
     }
 
     private PlanInput with(ResolvedTopology other) {
-        return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unused);
+        return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unusableBackupReasons);
     }
 
     /**
      * Returns this input prepared for the loss of a site or set of servers: the topology gains those of them that it
      * does not declare, and derived standbys. Null changes nothing.
      */
-    public PlanInput about(@Nullable SiteName together) {
+    public PlanInput withFailureScope(@Nullable SiteName together) {
         if (together == null) {
             return this;
         }
-        List<ServerModel> standbys = snapshot.release()
+        List<ServerModel> standbys = snapshot.oldestVersion()
                 .map(version -> new DerivedStandbys(topology, version).forLossOf(together))
                 .orElse(List.of());
         return with(FailureScope.regroup(topology.withStandbys(standbys), together));
@@ -64,7 +64,7 @@ public record PlanInput(
      *
      * @param lost the site that the plan is about; null changes nothing
      */
-    public PlanInput joined(@Nullable SiteName lost) {
+    public PlanInput withoutUnjoinedServers(@Nullable SiteName lost) {
         List<ServerModel> declared = topology.backbone().voters();
         List<ServerModel> unseen = declared.stream()
                 .filter(v -> !Objects.equals(v.site(), lost))
@@ -103,5 +103,23 @@ public record PlanInput(
                 technique,
                 new TreeMap<>(),
                 List.of());
+    }
+
+    /** @deprecated Use {@link #withFailureScope}. */
+    @Deprecated
+    public PlanInput about(@Nullable SiteName together) {
+        return withFailureScope(together);
+    }
+
+    /** @deprecated Use {@link #withoutUnjoinedServers}. */
+    @Deprecated
+    public PlanInput joined(@Nullable SiteName lost) {
+        return withoutUnjoinedServers(lost);
+    }
+
+    /** @deprecated Use {@link #unusableBackupReasons}. */
+    @Deprecated
+    public List<String> unused() {
+        return unusableBackupReasons();
     }
 }

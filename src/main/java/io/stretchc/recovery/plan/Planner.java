@@ -126,7 +126,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
             return purge;
         }
         SiteName lostServers = FailureScope.encode(deadMembers);
-        PlanResult recovery = plan(input.about(lostServers), new Scenario.Recover(lostServers));
+        PlanResult recovery = plan(input.withFailureScope(lostServers), new Scenario.Recover(lostServers));
         return recovery instanceof PlanResult.Planned ? recovery : purge;
     }
 
@@ -184,7 +184,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
 
     /** Returns a context in which running replacements count as the declared servers that they replaced. */
     private PlanningContext contextWithRunningNames() {
-        return new PlanningContext(input.asItRuns(), null);
+        return new PlanningContext(input.withRunningReplacements(), null);
     }
 
     private static PlanResult planIfAllowed(

@@ -67,7 +67,7 @@ public sealed interface Scenario {
         return List.of();
     }
 
-    /** Returns the unreachable site from which the cluster fails over; null if this is not a failover from a site. */
+    /** Returns the site that the cluster fails over from, permanently or temporarily; null for other scenarios. */
     default @Nullable SiteName lost() {
         return null;
     }
@@ -396,6 +396,7 @@ public sealed interface Scenario {
      * @param reload servers that get a new configuration by a reload
      * @param restart servers that get a new configuration by a restart
      * @param reroute servers that get another list of routes by a reload, after all other changes of servers
+     * @param settings the names of the server settings that change
      * @param onlyServers the servers that change; with no such server and stream, all of them do
      * @param onlyStreams the streams that change, besides those that the servers need to be changed
      * @param former the servers that leave, as the topology before declared them

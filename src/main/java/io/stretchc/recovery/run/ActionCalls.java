@@ -201,7 +201,7 @@ record ActionCalls(
                             .map(ActionCalls::describeRescue)
                             .sorted()
                             .collect(Collectors.joining("; "));
-            return accepted > 0 && accepted == responses.size() ? Reply.good(text) : Reply.passing(text);
+            return accepted > 0 && accepted == responses.size() ? Reply.success(text) : Reply.transientFailure(text);
         }));
     }
 
@@ -379,8 +379,8 @@ record ActionCalls(
                 sent.set(true);
             });
             // Once content was sent, the restore may have succeeded although its last response was lost.
-            boolean mayHaveSucceeded = reply.good() || (reply.passing() && sent.get());
-            return new Reply(mayHaveSucceeded, reply.passing(), Messages.sanitizeSentence(reply.text()));
+            boolean mayHaveSucceeded = reply.mayHaveSucceeded() || (reply.isRetryable() && sent.get());
+            return new Reply(mayHaveSucceeded, reply.isRetryable(), Messages.sanitizeSentence(reply.text()));
         }));
     }
 

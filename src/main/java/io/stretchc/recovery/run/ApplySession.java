@@ -68,8 +68,8 @@ final class ApplySession {
         this.progress = progress;
         this.threads = threads;
         this.unplannedLosses = new UnplannedLosses(setup.plan(), setup.cluster());
-        this.deletedStreams = new DeletedStreams(setup.plan(), setup.cluster(), setup.pace());
-        this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.pace(), progress);
+        this.deletedStreams = new DeletedStreams(setup.plan(), setup.cluster(), setup.clock());
+        this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.clock(), progress);
         for (Step step : plan().steps()) {
             StreamId stream = step.action().stream();
             if (stream != null && step.action().is(MOVES_LEADER)) {
@@ -83,11 +83,11 @@ final class ApplySession {
     }
 
     Clock clock() {
-        return setup.pace();
+        return setup.clock();
     }
 
     ProgressListener listener() {
-        return setup.voice();
+        return setup.listener();
     }
 
     /**
@@ -95,7 +95,7 @@ final class ApplySession {
      * such as a stand-in, need no longer be down, and one that it has stopped or is restarting need not be reachable.
      */
     List<Condition> adjustPreflight(List<Condition> preflight) {
-        if (!progress.anyCalled()) {
+        if (!progress.hasAnyCall()) {
             return preflight;
         }
         var down = new TreeSet<ServerName>();
@@ -106,11 +106,11 @@ final class ApplySession {
         }
         for (Step step : plan().steps()) {
             Action action = step.action();
-            if (progress.called(step.id())) {
+            if (progress.wasCalled(step.id())) {
                 Stream.ofNullable(action.startedServer()).forEach(down::remove);
                 Stream.ofNullable(action.stoppedServer()).forEach(reachable::remove);
             }
-            if (progress.called(step.id()) && !progress.done(step.id())) {
+            if (progress.wasCalled(step.id()) && !progress.isDone(step.id())) {
                 Stream.ofNullable(action.restartedServer()).forEach(reachable::remove);
             }
         }
@@ -196,7 +196,7 @@ final class ApplySession {
                 () -> {
                     try {
                         if (clock().nanos() - decidedNanos > ClusterPoller.SUSPENSION_THRESHOLD.toNanos()) {
-                            return Call.Reply.passing("This run was suspended before the call was made.");
+                            return Call.Reply.transientFailure("This run was suspended before the call was made.");
                         }
                         return call.making().make();
                     } catch (QueryFault e) {
@@ -220,7 +220,7 @@ final class ApplySession {
                 + String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
         bufferedReports.put(stepNumber, line);
         while (doneInOrderCount < plan().steps().size()
-                && progress.done(plan().steps().get(doneInOrderCount).id())) {
+                && progress.isDone(plan().steps().get(doneInOrderCount).id())) {
             doneInOrderCount++;
         }
         printAndClear(bufferedReports.headMap(doneInOrderCount + 1));

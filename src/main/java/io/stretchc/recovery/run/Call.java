@@ -8,9 +8,9 @@ import java.time.Duration;
  * #making} makes it, and may be invoked again.
  *
  * @param detail the description for the journal
- * @param again how long to wait for the effect of a successful call before it is repeated
+ * @param retryInterval how long to wait for the effect of a successful call before it is repeated
  */
-public record Call(String detail, Duration again, Making making) {
+public record Call(String detail, Duration retryInterval, Making making) {
     /** Makes the call, on another thread than the engine's. */
     public interface Making {
         Reply make() throws QueryFault;
@@ -19,11 +19,11 @@ public record Call(String detail, Duration again, Making making) {
     /**
      * The result of a call. It never completes a step that has postconditions: those are observed.
      *
-     * @param good whether the call succeeded, or may have
-     * @param passing whether a failure is transient, so that a retry may succeed
-     * @param refusal whether the call was not made because the plan is stale, which ends the run as refused
+     * @param mayHaveSucceeded whether the call succeeded, or may have
+     * @param isRetryable whether a failure is transient, so that a retry may succeed
+     * @param isRefusal whether the call was not made because the plan is stale, which ends the run as refused
      */
-    public record Reply(boolean good, boolean passing, String text, boolean refusal) {
+    public record Reply(boolean mayHaveSucceeded, boolean isRetryable, String text, boolean isRefusal) {
         /** Creates a reply that is not a refusal. */
         public Reply(boolean good, boolean passing, String text) {
             this(good, passing, text, /* refusal= */ false);
@@ -34,18 +34,60 @@ public record Call(String detail, Duration again, Making making) {
         }
 
         /** The call succeeded, or may have. Either way the engine waits for its effect. */
-        public static Reply good(String text) {
+        public static Reply success(String text) {
             return new Reply(/* good= */ true, /* passing= */ true, text);
         }
 
         /** The call failed, and a retry may succeed. */
-        public static Reply passing(String text) {
+        public static Reply transientFailure(String text) {
             return new Reply(/* good= */ false, /* passing= */ true, text);
         }
 
         /** The call failed, and a retry is not expected to succeed. */
-        public static Reply fatal(String text) {
+        public static Reply permanentFailure(String text) {
             return new Reply(/* good= */ false, /* passing= */ false, text);
         }
+
+        /** @deprecated Use {@link #mayHaveSucceeded}. */
+        @Deprecated
+        public boolean good() {
+            return mayHaveSucceeded();
+        }
+
+        /** @deprecated Use {@link #isRetryable}. */
+        @Deprecated
+        public boolean passing() {
+            return isRetryable();
+        }
+
+        /** @deprecated Use {@link #isRefusal}. */
+        @Deprecated
+        public boolean refusal() {
+            return isRefusal();
+        }
+
+        /** @deprecated Use {@link #success}. */
+        @Deprecated
+        public static Call.Reply good(String text) {
+            return success(text);
+        }
+
+        /** @deprecated Use {@link #transientFailure}. */
+        @Deprecated
+        public static Call.Reply passing(String text) {
+            return transientFailure(text);
+        }
+
+        /** @deprecated Use {@link #permanentFailure}. */
+        @Deprecated
+        public static Call.Reply fatal(String text) {
+            return permanentFailure(text);
+        }
+    }
+
+    /** @deprecated Use {@link #retryInterval}. */
+    @Deprecated
+    public Duration again() {
+        return retryInterval();
     }
 }

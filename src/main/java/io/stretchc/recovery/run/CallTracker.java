@@ -52,7 +52,7 @@ final class CallTracker {
         this.repair = repair;
         this.session = session;
         this.step = step;
-        boolean mayHaveCreatedStream = createsStream() && session.progress.called(step.id());
+        boolean mayHaveCreatedStream = createsStream() && session.progress.wasCalled(step.id());
         scheduleNextAttempt(mayHaveCreatedStream ? STREAM_LISTING_DELAY : Duration.ZERO);
     }
 
@@ -134,21 +134,21 @@ final class CallTracker {
                 "Step {}: {} returned, success={}, retryable={}",
                 step.id(),
                 repair == null ? "call" : repair.policy().kind(),
-                reply.good(),
-                reply.passing());
+                reply.mayHaveSucceeded(),
+                reply.isRetryable());
         if (!reply.text().equals(lastReply)) {
             lastReply = reply.text();
             session.write(replyEntry(reply.text()));
         }
         pendingReply = null;
-        succeeded = reply.good();
-        if (reply.refusal()) {
+        succeeded = reply.mayHaveSucceeded();
+        if (reply.isRefusal()) {
             throw ApplyFailure.refused("%s", reply.text());
         }
-        if (reply.good()) {
+        if (reply.mayHaveSucceeded()) {
             handleSuccess(lastCall, reply);
-        } else if (reply.passing()) {
-            scheduleNextAttempt(min(lastCall.again(), backoff));
+        } else if (reply.isRetryable()) {
+            scheduleNextAttempt(min(lastCall.retryInterval(), backoff));
             backoff = min(backoff.multipliedBy(2), MAX_BACKOFF);
         } else {
             handlePermanentFailure(lastCall, reply);
@@ -158,7 +158,7 @@ final class CallTracker {
     /** The operator sees the replies of the driver, which may be manual steps. Those of servers are only journaled. */
     private void handleSuccess(Call call, Call.Reply reply) {
         permanentFailures = 0;
-        scheduleNextAttempt(createsStream() ? STREAM_LISTING_DELAY : call.again());
+        scheduleNextAttempt(createsStream() ? STREAM_LISTING_DELAY : call.retryInterval());
         if (usesDriver()) {
             reply.text().lines().forEach(line -> session.listener().say("  " + line));
         }
@@ -166,7 +166,7 @@ final class CallTracker {
 
     private void handlePermanentFailure(Call call, Call.Reply reply) throws ApplyFailure {
         if (repair != null && repair.isBestEffort()) {
-            scheduleNextAttempt(call.again());
+            scheduleNextAttempt(call.retryInterval());
             return;
         }
         permanentFailures++;
@@ -213,7 +213,7 @@ final class CallTracker {
         try {
             return Threads.await(future, QueryFault.class, () -> QueryFault.lost("interrupted"));
         } catch (QueryFault e) {
-            return Call.Reply.passing(e.getMessage());
+            return Call.Reply.transientFailure(e.getMessage());
         }
     }
 }

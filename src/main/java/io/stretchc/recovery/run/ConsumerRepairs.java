@@ -116,7 +116,7 @@ final class ConsumerRepairs {
      */
     static List<ConsumerState> findLost(StreamId stream, ClusterSnapshot snapshot, Set<ServerName> lostServers) {
         Set<String> reachablePeerIds =
-                snapshot.members().stream().map(ServerState::peer).collect(Collectors.toSet());
+                snapshot.ownClusterServers().stream().map(ServerState::peer).collect(Collectors.toSet());
         return stream.in(snapshot).stream()
                 .flatMap(state -> state.consumers().stream())
                 .filter(consumer -> consumer.durable()
@@ -138,10 +138,10 @@ final class ConsumerRepairs {
         ObjectNode fields = original.toTree();
         List<String> redacted = JsonRedaction.removePlaceholders(fields);
         Reply reply = restore(saved, ParsedConsumerConfig.from(fields));
-        if (!reply.good() || redacted.isEmpty()) {
+        if (!reply.mayHaveSucceeded() || redacted.isEmpty()) {
             return reply;
         }
-        return Reply.good("the consumer " + Messages.quote(saved.name()) + " was created without "
+        return Reply.success("the consumer " + Messages.quote(saved.name()) + " was created without "
                 + Messages.quoteAll(redacted) + ": the journal has no values that look like secrets");
     }
 
@@ -161,25 +161,26 @@ final class ConsumerRepairs {
             try {
                 journal.write(new Entry.ConsumerSaved(clock.now(), stream, saved.name(), JsonRedaction.redact(config)));
             } catch (RecorderFault e) {
-                return Reply.fatal(String.valueOf(e.getMessage()));
+                return Reply.permanentFailure(String.valueOf(e.getMessage()));
             }
             pending.add(saved);
             Reply firstReply = first.send(saved);
-            Reply reply = firstReply.good() ? restore(saved, ParsedConsumerConfig.parse(config)) : firstReply;
-            if (!reply.good()) {
+            Reply reply =
+                    firstReply.mayHaveSucceeded() ? restore(saved, ParsedConsumerConfig.parse(config)) : firstReply;
+            if (!reply.mayHaveSucceeded()) {
                 return reply;
             }
         }
-        return Reply.good(result);
+        return Reply.success(result);
     }
 
     private Reply restore(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
         Reply reply = create(saved, config);
-        if (reply.good()) {
+        if (reply.mayHaveSucceeded()) {
             try {
                 journal.write(new Entry.ConsumerRestored(clock.now(), saved.stream(), saved.name()));
             } catch (RecorderFault e) {
-                return Reply.fatal(String.valueOf(e.getMessage()));
+                return Reply.permanentFailure(String.valueOf(e.getMessage()));
             }
             pending.remove(saved);
         }
@@ -189,7 +190,7 @@ final class ConsumerRepairs {
     /** Ignores the response: the creation that follows shows whether the consumer is gone. */
     private Reply delete(SavedConsumer saved) throws QueryFault {
         api.request(saved.stream().account(), subject("DELETE", saved), "", DELETION_TIMEOUT);
-        return Reply.good("deleted");
+        return Reply.success("deleted");
     }
 
     private Reply create(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {

@@ -37,12 +37,12 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
             var results = new ArrayList<String>();
             for (ServerName server : servers) {
                 Reply reply = toReply(invoke("copy", server, () -> driver.copy(server)));
-                if (!reply.good()) {
+                if (!reply.mayHaveSucceeded()) {
                     return reply;
                 }
                 results.add(reply.text());
             }
-            return Reply.good(String.join("\n", results));
+            return Reply.success(String.join("\n", results));
         });
     }
 
@@ -50,7 +50,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         String name = Messages.quote(action.server());
         if (action.needsEmptyStore() && isReachable(action.server())) {
             // An interrupted run has started the server, and the driver would take its store away.
-            return new Call("start " + name, NO_RETRY, () -> Reply.good(name + " is running already."));
+            return new Call("start " + name, NO_RETRY, () -> Reply.success(name + " is running already."));
         }
         return driverCall("start " + name, () -> invoke("start", action.server(), () -> driver.start(action)));
     }
@@ -119,7 +119,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                     String remedy = driver.revert(server.name())
                             ? " The former file is in place again."
                             : " Put the former file back: the server may not start with the new one.";
-                    return Reply.fatal(name + " refuses its new configuration: "
+                    return Reply.permanentFailure(name + " refuses its new configuration: "
                             + reply.text().replaceFirst("[.]$", "") + "." + remedy);
                 }));
     }
@@ -133,7 +133,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
      */
     private Reply reload(Outcome written, ServerState server) throws QueryFault {
         if (written instanceof Outcome.ByPerson manualStep) {
-            return Reply.good(
+            return Reply.success(
                     ConfigureServer.withId(manualStep.what(), server.now().id()));
         }
         if (!(written instanceof Outcome.Acted acted)) {
@@ -141,7 +141,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         }
         if (!ServerFact.RELOAD_BY_REQUEST.isTrueFor(version)) {
             Reply signalled = toReply(invoke("reload", server.name(), () -> driver.reload(server.name())));
-            return signalled.good() ? Reply.good(acted.what() + " " + signalled.text()) : signalled;
+            return signalled.mayHaveSucceeded() ? Reply.success(acted.what() + " " + signalled.text()) : signalled;
         }
         String subject = "$SYS.REQ.SERVER." + server.now().id() + ".RELOAD";
         JetStreamApi.Response response = new JetStreamApi(cluster).request(JetStreamApi.SYSTEM_ACCOUNT, subject, "");
@@ -149,7 +149,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
             return JetStreamApi.toReply(
                     JetStreamApiError.unavailable("the server does not answer the request to reload"));
         }
-        return response.isSuccess() ? Reply.good(acted.what() + " It is reloaded.") : response.toReply();
+        return response.isSuccess() ? Reply.success(acted.what() + " It is reloaded.") : response.toReply();
     }
 
     private boolean isReachable(ServerName server) {
@@ -157,7 +157,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     }
 
     private static boolean isFatal(Reply reply) {
-        return !reply.good() && !reply.passing();
+        return !reply.mayHaveSucceeded() && !reply.isRetryable();
     }
 
     private static Call driverCall(String detail, Supplier<Outcome> operation) {
@@ -179,11 +179,11 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     /** A manual step counts as a success: the operator has been asked, and the step waits for the result. */
     private static Reply toReply(Outcome outcome) {
         if (outcome instanceof Outcome.Failed failed) {
-            return Reply.fatal(failed.why());
+            return Reply.permanentFailure(failed.why());
         }
         if (outcome instanceof Outcome.ByPerson manualStep) {
-            return Reply.good(manualStep.what());
+            return Reply.success(manualStep.what());
         }
-        return Reply.good(((Outcome.Acted) outcome).what());
+        return Reply.success(((Outcome.Acted) outcome).what());
     }
 }

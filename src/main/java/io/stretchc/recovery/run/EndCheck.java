@@ -13,7 +13,7 @@ public interface EndCheck {
      * Returns one sentence for each violated invariant.
      *
      * @param earlier the previous snapshot, if there is one
-     * @param without a site that is expected to be down; null for none
+     * @param without a site that is expected to be down, or null; {@link PlannedEnd} derives it from the plan instead
      */
     List<String> broken(ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without);
 

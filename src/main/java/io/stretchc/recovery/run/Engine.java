@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
  *       preflight check and the final verification run again in every run.
  *   <li><b>Group them.</b> {@link ParallelGroup} puts the steps of different streams into chains that may run at the
  *       same time. Groups run one after the other.
- *   <li><b>Before each group,</b> check that no other run holds the cluster lock, and remove again any server that
- *       rejoined the meta group after its removal ({@link PlanRepairs}).
+ *   <li><b>Before each group,</b> check that no other run holds the cluster lock, unless the group only waits. Then
+ *       remove again any server that rejoined the meta group after its removal ({@link PlanRepairs}).
  *   <li><b>Poll until the group is done.</b> In each round:
  *       <ol>
  *         <li>Take a snapshot ({@link ClusterPoller}), and stop at any sign of split-brain ({@link SplitBrainGuard}).
@@ -89,11 +89,11 @@ public final class Engine {
      * The plan, the collaborators and the limits of a run.
      *
      * @param recorder writes the journal
-     * @param pace the source of time
-     * @param voice receives the progress messages for the operator
-     * @param judge verifies the cluster at the end of the plan, and the configurations of servers
-     * @param moves how many streams may move at the same time
-     * @param bytes the maximum total size of the streams that move at the same time; a larger stream moves alone.
+     * @param clock the source of time
+     * @param listener receives the progress messages for the operator
+     * @param endCheck verifies the cluster at the end of the plan, and the configurations of servers
+     * @param maxConcurrentMoves how many streams may move at the same time
+     * @param maxMovingBytes the maximum total size of the streams that move at the same time; a larger stream moves alone.
      *     Streams without a leader do not count, because clients cannot use them until they have moved
      */
     public record Setup(
@@ -102,12 +102,42 @@ public final class Engine {
             Cluster cluster,
             Driver driver,
             Recorder recorder,
-            Clock pace,
-            ProgressListener voice,
-            EndCheck judge,
+            Clock clock,
+            ProgressListener listener,
+            EndCheck endCheck,
             Consent consent,
-            int moves,
-            long bytes) {}
+            int maxConcurrentMoves,
+            long maxMovingBytes) {
+        /** @deprecated Use {@link #clock}. */
+        @Deprecated
+        public Clock pace() {
+            return clock();
+        }
+
+        /** @deprecated Use {@link #listener}. */
+        @Deprecated
+        public ProgressListener voice() {
+            return listener();
+        }
+
+        /** @deprecated Use {@link #endCheck}. */
+        @Deprecated
+        public EndCheck judge() {
+            return endCheck();
+        }
+
+        /** @deprecated Use {@link #maxConcurrentMoves}. */
+        @Deprecated
+        public int moves() {
+            return maxConcurrentMoves();
+        }
+
+        /** @deprecated Use {@link #maxMovingBytes}. */
+        @Deprecated
+        public long bytes() {
+            return maxMovingBytes();
+        }
+    }
 
     /** The result of a run that did not fail. */
     public sealed interface End {
@@ -136,14 +166,14 @@ public final class Engine {
     /**
      * Applies the plan.
      *
-     * @param pauseAfter the step to pause after; null to run to the end
+     * @param pauseAfter the step to pause after; null, or an id that the plan lacks, runs it to the end
      * @throws ApplyFailure if the run cannot continue; the message says whether to resume or to create a new plan
      */
     public End run(@Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
         var sinceStart = new ElapsedTimer(session.clock());
         List<Step> selected = stepsUpTo(pauseAfter);
         List<Step> pending = selected.stream()
-                .filter(step -> !session.progress.done(step.id()) || isRepeatedInEveryRun(step.action()))
+                .filter(step -> !session.progress.isDone(step.id()) || isRepeatedInEveryRun(step.action()))
                 .toList();
         LOG.debug("Running {} of {} steps", pending.size(), setup.plan().steps().size());
         try {
@@ -262,7 +292,8 @@ public final class Engine {
         long movingBytes = running.stream().mapToLong(StepChain::streamBytes).sum();
         while (!waiting.isEmpty()) {
             long size = ParallelGroup.largestStreamBytes(waiting.getFirst(), sizes);
-            boolean exceedsLimits = running.size() >= setup.moves() || movingBytes + size > setup.bytes();
+            boolean exceedsLimits =
+                    running.size() >= setup.maxConcurrentMoves() || movingBytes + size > setup.maxMovingBytes();
             if (exceedsLimits && !running.isEmpty()) {
                 break;
             }
@@ -277,7 +308,7 @@ public final class Engine {
         return started;
     }
 
-    /** Returns the bytes with which each stream counts against {@link Setup#bytes}. */
+    /** Returns the bytes with which each stream counts against {@link Setup#maxMovingBytes}. */
     private static Map<StreamId, Long> streamSizes(ClusterSnapshot snapshot) {
         var sizes = new HashMap<StreamId, Long>();
         for (StreamState stream : snapshot.streams()) {
@@ -311,7 +342,7 @@ public final class Engine {
                 return Duration.ZERO;
             }
             boolean expectsReply =
-                    running.stream().anyMatch(chain -> chain.currentStep().hasCallInFlight());
+                    running.stream().anyMatch(chain -> chain.currentStep().hasStepOrRepairCallInFlight());
             poller.sleep(expectsReply ? REPLY_CHECK_INTERVAL : interval);
         }
         return slept.elapsed();

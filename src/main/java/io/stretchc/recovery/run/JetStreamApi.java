@@ -53,12 +53,12 @@ record JetStreamApi(Cluster cluster) {
         }
 
         Call.Reply toReply() {
-            return error().map(JetStreamApi::toReply).orElseGet(() -> Call.Reply.good("success"));
+            return error().map(JetStreamApi::toReply).orElseGet(() -> Call.Reply.success("success"));
         }
 
         /** Returns a successful reply that quotes the error, for an error that the caller tolerates. */
         Call.Reply toToleratedReply() {
-            return Call.Reply.good(describe(error().orElseThrow()));
+            return Call.Reply.success(describe(error().orElseThrow()));
         }
     }
 
@@ -87,7 +87,9 @@ record JetStreamApi(Cluster cluster) {
     }
 
     static Call.Reply toReply(JetStreamApiError error) {
-        return error.isRetryable() ? Call.Reply.passing(describe(error)) : Call.Reply.fatal(describe(error));
+        return error.isRetryable()
+                ? Call.Reply.transientFailure(describe(error))
+                : Call.Reply.permanentFailure(describe(error));
     }
 
     /** Formats an error for the operator and the journal, cutting off a long description. */

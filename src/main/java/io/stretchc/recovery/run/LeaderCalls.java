@@ -78,7 +78,8 @@ record LeaderCalls(
     }
 
     /**
-     * Transfers the leadership of all streams away from a server that is about to stop. Empty if it leads none.
+     * Transfers the leadership of streams away from a server that is about to stop. Empty if it leads none that can be
+     * transferred, which needs three peers and the account's credentials.
      *
      * <p>A peer that restarted earlier may have no route to the next leader for some seconds: over a long distance, two
      * servers can close each other's connection repeatedly (2.12.8, 2.12.15). The streams stay available as long as
@@ -100,11 +101,11 @@ record LeaderCalls(
                 "move the leaders of " + streams + " off " + Messages.quote(server), ELECTION_TIME, () -> {
                     for (StreamState stream : ledStreams) {
                         Reply reply = transferLeaderOff(stream, server).making().make();
-                        if (!reply.good()) {
-                            return Reply.passing(reply.text());
+                        if (!reply.mayHaveSucceeded()) {
+                            return Reply.transientFailure(reply.text());
                         }
                     }
-                    return Reply.good("moved the leaders of " + streams + " off " + Messages.quote(server));
+                    return Reply.success("moved the leaders of " + streams + " off " + Messages.quote(server));
                 }));
     }
 
@@ -241,6 +242,6 @@ record LeaderCalls(
 
     /** Returns the reply of a call whose requests need not all succeed. */
     private static Reply bestEffortReply(List<String> errors) {
-        return Reply.good(errors.isEmpty() ? "ok" : String.join("; ", errors));
+        return Reply.success(errors.isEmpty() ? "ok" : String.join("; ", errors));
     }
 }

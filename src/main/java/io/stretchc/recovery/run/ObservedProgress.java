@@ -131,7 +131,7 @@ public final class ObservedProgress {
     /** A server that was removed from the meta group since the plan was created must not start on its old store. */
     private boolean wasRemoved(ServerName server) {
         return votersBefore.contains(server)
-                && !snapshot.ungrouped()
+                && !snapshot.hasNoMetaGroup()
                 && !snapshot.meta().mayHaveMember(server);
     }
 

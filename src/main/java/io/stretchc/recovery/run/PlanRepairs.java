@@ -66,7 +66,7 @@ final class PlanRepairs {
         for (Step step : session.plan().steps()) {
             Peer peer = step.action().removedMetaPeer();
             if (peer != null
-                    && session.progress.done(step.id())
+                    && session.progress.isDone(step.id())
                     && peer.isListedByMetaLeader(snapshot)
                     && !isReadmittedByPlan(peer, step)) {
                 repeatRemoval(step, peer);
@@ -170,12 +170,12 @@ final class PlanRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             boolean lacksQuorum = snapshot.meta().size() == 0
-                    || snapshot.members().size() < snapshot.meta().majority();
+                    || snapshot.ownClusterServers().size() < snapshot.meta().majority();
             if (!lacksQuorum || !new NoMetaLeaderKnown().holds(snapshot)) {
                 return Optional.empty();
             }
             return rescues.stream()
-                    .filter(step -> session.progress.done(step.id()))
+                    .filter(step -> session.progress.isDone(step.id()))
                     .reduce((earlier, later) -> later)
                     .flatMap(step -> repeat(step, snapshot, Repair.RENEW_RESCUE.delay()));
         }
@@ -199,7 +199,7 @@ final class PlanRepairs {
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             var lastMoveByStream = new LinkedHashMap<Optional<StreamId>, Step>(); // the meta group has no stream
             leaderMoves.stream()
-                    .filter(step -> session.progress.done(step.id()))
+                    .filter(step -> session.progress.isDone(step.id()))
                     .forEach(step -> lastMoveByStream.put(Optional.ofNullable(step.action().stream()), step));
             return lastMoveByStream.values().stream()
                     .filter(move -> runningChains.stream()

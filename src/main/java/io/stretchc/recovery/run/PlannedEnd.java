@@ -60,7 +60,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
      * no violation, because a later plan removes them.
      */
     private ResolvedTopology withUndeclaredMembers(ResolvedTopology current, ClusterSnapshot snapshot) {
-        List<ServerName> undeclared = snapshot.members().stream()
+        List<ServerName> undeclared = snapshot.ownClusterServers().stream()
                 .filter(s -> snapshot.meta().hasMember(s.name())
                         && plan.steps().stream()
                                 .flatMap(step -> Stream.ofNullable(step.action().removedMetaPeer()))

@@ -49,7 +49,7 @@ final class ReloadVerifier {
     }
 
     /** Records the server's configuration in this snapshot, and returns whether it is known to be the old one. */
-    boolean runsOldConfiguration(ClusterSnapshot snapshot) {
+    boolean observeAndCheckForOldConfiguration(ClusterSnapshot snapshot) {
         ServerState server =
                 serverName == null ? null : snapshot.server(serverName).orElse(null);
         if (serverName != null && server != null && server.now().configLoadTime() != null) {
@@ -58,7 +58,7 @@ final class ReloadVerifier {
                 last = new LoadedConfiguration(
                         loadedAt,
                         server.now().configDigest(),
-                        session.setup.judge().unlike(serverName, snapshot));
+                        session.setup.endCheck().unlike(serverName, snapshot));
             }
             first = first == null ? last : first;
         }
@@ -73,7 +73,7 @@ final class ReloadVerifier {
     Optional<Condition> restartProof(ClusterSnapshot snapshot) {
         if (serverName == null
                 || action.restartedServer() == null
-                || session.setup.judge().confirms(serverName, snapshot)) {
+                || session.setup.endCheck().confirms(serverName, snapshot)) {
             return Optional.empty();
         }
         ServerState server = snapshot.server(serverName).orElse(null);

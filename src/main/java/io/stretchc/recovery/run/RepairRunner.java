@@ -54,7 +54,7 @@ final class RepairRunner {
     }
 
     /** Returns whether a repair is in flight, or its effect cannot have shown in a snapshot yet. */
-    boolean isBusy() {
+    boolean isInFlightOrAwaitingEffect() {
         return latest != null && !latest.isDue();
     }
 
@@ -71,7 +71,7 @@ final class RepairRunner {
 
     /** Evaluates the rules against a snapshot, and starts at most one call. */
     void startDueRepair(ClusterSnapshot snapshot) throws RecorderFault {
-        if (isBusy()) {
+        if (isInFlightOrAwaitingEffect()) {
             return;
         }
         for (RepairRule rule : rules) {

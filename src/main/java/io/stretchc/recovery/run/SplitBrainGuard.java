@@ -85,13 +85,14 @@ final class SplitBrainGuard {
         }
         String cause = Messages.format("%s of the site %s, which was called lost,", returned, lostSites)
                 + (returned.size() == 1 ? " answers." : " answer.");
-        if (!progress.anyCalled()) {
+        if (!progress.hasAnyCall()) {
             throw ApplyFailure.refused("""
                     %s Nothing was done. If the site is back, nothing needs to be forced: see `stretchc status`. If it is to
                     be given up, stop its servers first.""", cause);
         }
         List<ServerName> rejoined = removalSteps.entrySet().stream()
-                .filter(r -> progress.done(r.getValue()) && Peer.of(r.getKey()).isListedByMetaLeader(snapshot))
+                .filter(r ->
+                        progress.isDone(r.getValue()) && Peer.of(r.getKey()).isListedByMetaLeader(snapshot))
                 .map(Map.Entry::getKey)
                 .toList();
         String rejoinNote = rejoined.isEmpty()
@@ -106,6 +107,6 @@ final class SplitBrainGuard {
     /** A stand-in that the plan starts has the name of a lost server. */
     private boolean wasStartedByPlan(ServerName server, Progress progress) {
         StepId start = startSteps.get(server);
-        return start != null && progress.called(start);
+        return start != null && progress.wasCalled(start);
     }
 }

@@ -22,7 +22,7 @@ final class StepConditions {
         this.step = step;
         this.postconditions = new ArrayList<>(
                 step.action().is(CHECKS_REACHABILITY) ? session.adjustPreflight(step.after()) : step.after());
-        this.calledByEarlierRun = session.progress.called(step.id());
+        this.calledByEarlierRun = session.progress.wasCalled(step.id());
     }
 
     boolean wasCalledByEarlierRun() {

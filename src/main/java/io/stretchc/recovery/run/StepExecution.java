@@ -71,7 +71,7 @@ final class StepExecution {
         this.repairs = new RepairRunner(
                 session, new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules());
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
-        this.hasSentBackup = session.progress.sending(step.id());
+        this.hasSentBackup = session.progress.hasBegunSending(step.id());
     }
 
     /** Records in the journal that the step begins. */
@@ -90,7 +90,7 @@ final class StepExecution {
         return calls.hasCalled();
     }
 
-    boolean hasCallInFlight() {
+    boolean hasStepOrRepairCallInFlight() {
         return calls.isInFlight() || repairs.status().isInFlight();
     }
 
@@ -100,7 +100,8 @@ final class StepExecution {
     }
 
     /**
-     * Advances the step with a new snapshot. It never waits for a call.
+     * Advances the step with a new snapshot. It never waits for a call, but its checks for deleted and lost streams
+     * query the cluster synchronously.
      *
      * @param previous the snapshot before this one, if there is one
      */
@@ -180,7 +181,8 @@ final class StepExecution {
     }
 
     private boolean isResultObserved(ClusterSnapshot snapshot) {
-        boolean runsOldConfiguration = reloadVerifier.runsOldConfiguration(snapshot); // must see every snapshot
+        boolean runsOldConfiguration =
+                reloadVerifier.observeAndCheckForOldConfiguration(snapshot); // must see every snapshot
         boolean needsCall = step.action().is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
         return conditions.hasPostconditions()
                 && !needsCall
@@ -246,7 +248,7 @@ final class StepExecution {
 
     private boolean isReadyToCall(ClusterSnapshot snapshot) {
         return calls.isDue()
-                && !repairs.isBusy()
+                && !repairs.isInFlightOrAwaitingEffect()
                 && (conditions.preconditionsHold(snapshot) || isPartlyRestored(snapshot));
     }
 
@@ -278,7 +280,8 @@ final class StepExecution {
             return false;
         }
         return conditions.unmetPreconditions(snapshot).stream().allMatch(Condition::protectsMessages)
-                && snapshot.members().stream().noneMatch(server -> server.jetstream() == ServerState.JetStream.UNKNOWN)
+                && snapshot.ownClusterServers().stream()
+                        .noneMatch(server -> server.jetstream() == ServerState.JetStream.UNKNOWN)
                 && stream.in(snapshot).stream()
                         .flatMap(observed -> observed.now().replicas().stream())
                         .allMatch(replica -> replica.lastSequence() < backup.lastSequence());
@@ -316,7 +319,7 @@ final class StepExecution {
         return step.action().removedMetaPeer() != null
                 && session.plan().steps().stream()
                         .filter(other -> other.action().removedMetaPeer() != null)
-                        .noneMatch(removal -> session.progress.called(removal.id()));
+                        .noneMatch(removal -> session.progress.wasCalled(removal.id()));
     }
 
     private Optional<Call> findConsumerCreation() {
@@ -345,16 +348,17 @@ final class StepExecution {
     /** Runs in the state VERIFYING. Violations that do not clear in time are the run's result, not a failure. */
     private void verifyInvariants(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous)
             throws ApplyFailure, RecorderFault {
-        List<String> current =
-                session.setup.judge().broken(snapshot, previous, step.action().site());
+        List<String> current = session.setup
+                .endCheck()
+                .broken(snapshot, previous, step.action().site());
         if (!current.equals(violations)) {
             violations = current;
             sinceViolationsChanged.restart();
         }
-        boolean hasWaitedEnough = watchdog.elapsed().compareTo(step.within()) > 0
-                || sinceViolationsChanged.exceeds(UNCHANGED_VIOLATIONS_TIMEOUT);
+        boolean hasWaitedEnough =
+                watchdog.hasTimedOut() || sinceViolationsChanged.exceeds(UNCHANGED_VIOLATIONS_TIMEOUT);
         if (!violations.isEmpty() && !hasWaitedEnough) {
-            watchdog.check(snapshot, callStatus());
+            watchdog.checkObstacles(snapshot, callStatus());
             return;
         }
         session.brokenInvariants.addAll(violations);

@@ -103,7 +103,8 @@ final class StepRepairs {
     }
 
     private static boolean isReachable(Member peer, ClusterSnapshot snapshot) {
-        return snapshot.members().stream().anyMatch(server -> server.peer().equals(peer.peer()));
+        return snapshot.ownClusterServers().stream()
+                .anyMatch(server -> server.peer().equals(peer.peer()));
     }
 
     /** Restarts, once per run, a server that is reachable but does not join the meta group. */
@@ -158,7 +159,11 @@ final class StepRepairs {
         }
     }
 
-    /** Replaces the leader of a stream that blocks the step's preconditions because a replica receives nothing more. */
+    /**
+     * Replaces the leader of a stream that blocks the step's preconditions because a replica receives nothing more. It
+     * acts when the policy's delay has followed {@link StepWatchdog#REPLICATION_STALL_TIMEOUT}, so only in steps with a
+     * longer timeout.
+     */
     private final class ReplaceStalledLeaderRule implements RepairRule {
         /** Keyed by stream and replica state, so that a replica's timer restarts whenever it receives a message. */
         private final ConditionTimer unchangedReplicas = new ConditionTimer(session.clock());

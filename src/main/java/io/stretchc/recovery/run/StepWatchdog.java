@@ -67,9 +67,7 @@ final class StepWatchdog {
 
     /** Checks a step that is not done after this snapshot, and throws if it should stop waiting. */
     void check(ClusterSnapshot snapshot, CallStatus calls) throws ApplyFailure {
-        checkRemovedServers(snapshot);
-        checkDeadEnds(snapshot, calls);
-        checkUnreachableServers(snapshot);
+        checkObstacles(snapshot, calls);
         replication.observe(
                 snapshot,
                 stream -> conditions.awaitsStream(stream, snapshot),
@@ -77,6 +75,13 @@ final class StepWatchdog {
         if (hasTimedOut() && !isCopyingStores(calls)) {
             throw ApplyFailure.stopped("%s", messages.describeTimeout(snapshot, calls, elapsed()));
         }
+    }
+
+    /** Throws if the step waits for something that can no longer happen. Does not check the timeout. */
+    void checkObstacles(ClusterSnapshot snapshot, CallStatus calls) throws ApplyFailure {
+        checkRemovedServers(snapshot);
+        checkDeadEnds(snapshot, calls);
+        checkUnreachableServers(snapshot);
     }
 
     boolean hasTimedOut() {
@@ -168,7 +173,7 @@ final class StepWatchdog {
     /** A server that has loaded its old file again does not get the new settings by waiting. */
     private Optional<String> findIneffectiveReload(ClusterSnapshot snapshot) {
         boolean isUnfinished =
-                reloadVerifier.runsOldConfiguration(snapshot) || !conditions.postconditionsHold(snapshot);
+                reloadVerifier.observeAndCheckForOldConfiguration(snapshot) || !conditions.postconditionsHold(snapshot);
         return isUnfinished ? reloadVerifier.describeIneffectiveReload() : Optional.empty();
     }
 

@@ -39,7 +39,7 @@ public final class StreamSettingConflicts {
         var remaining = new LinkedHashMap<StreamId, List<Step>>();
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();
-            if (stream != null && !progress.done(step.id())) {
+            if (stream != null && !progress.isDone(step.id())) {
                 remaining.computeIfAbsent(stream, id -> new ArrayList<>()).add(step);
             }
         }

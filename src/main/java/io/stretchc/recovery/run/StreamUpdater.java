@@ -64,7 +64,7 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
                     .filter(change -> !change.isAppliedIn(config))
                     .toList();
             return pending.isEmpty()
-                    ? Reply.good("the stream has these values already")
+                    ? Reply.success("the stream has these values already")
                     : verifyUpdate(send(action.stream(), StreamEdit.apply(config, pending)), pending);
         });
     }
@@ -93,9 +93,9 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
                 .map(StreamSettingChange::setting)
                 .toList();
         return unchanged.isEmpty()
-                ? Reply.good("success")
-                : Reply.fatal("The server answered without an error, but did not change " + Messages.quoteAll(unchanged)
-                        + ".");
+                ? Reply.success("success")
+                : Reply.permanentFailure("The server answered without an error, but did not change "
+                        + Messages.quoteAll(unchanged) + ".");
     }
 
     private Optional<Call> updateCall(StreamId id, String description, Update update) {
@@ -126,7 +126,7 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
             return update.apply(stream.config().json());
         }
         String cause = info.error().map(JetStreamApi::describe).orElse("the answer has none");
-        return Reply.passing("the current configuration could not be read: " + cause);
+        return Reply.transientFailure("the current configuration could not be read: " + cause);
     }
 
     private Response send(StreamId stream, String config) throws QueryFault {

@@ -69,7 +69,8 @@ final class UnplannedLosses {
      */
     private static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
         long reachable = stream.members().stream()
-                .filter(m -> snapshot.members().stream().anyMatch(s -> s.peer().equals(m.peer())))
+                .filter(m -> snapshot.ownClusterServers().stream()
+                        .anyMatch(s -> s.peer().equals(m.peer())))
                 .count();
         return stream.now().leader() == null
                 && reachable < Quorum.of(Math.max(1, stream.members().size()));

@@ -65,7 +65,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
 
     @Override
     public Outcome preflightCheck(PreflightCheck action) {
-        for (ServerName name : world.here()) {
+        for (ServerName name : world.reachableServers()) {
             Node node = world.nodes().get(name);
             if (node != null && node.site() != null && action.lostSites().contains(node.site())) {
                 return refused(name + " of site " + node.site() + " answers, although the site was called lost");
@@ -82,7 +82,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome copyStores(CopyStores action) {
         for (ServerName name : action.serversToCopy()) {
-            if (!world.here().contains(name)) {
+            if (!world.reachableServers().contains(name)) {
                 return refused(name + " does not answer, so its store cannot be reached");
             }
         }
@@ -101,7 +101,8 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             return new Stuck(
                     world,
                     "no leader of the meta group can be elected on " + world.version() + ": it takes " + meta.quorum()
-                            + " of " + meta.size() + " votes, and those of " + world.here() + " do not make them");
+                            + " of " + meta.size() + " votes, and those of " + world.reachableServers()
+                            + " do not make them");
         }
         return new Done(elected);
     }
@@ -118,7 +119,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             return refusedWithoutLeader();
         }
         for (ServerName server : action.awaitedMembers()) {
-            if (!meta.peers().contains(server) || !elected.here().contains(server)) {
+            if (!meta.peers().contains(server) || !elected.reachableServers().contains(server)) {
                 return new Stuck(world, server + " is not a member of the meta group that answers");
             }
         }
@@ -154,7 +155,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                     + " (400/10224)");
         }
         var lowered = new TreeMap<ServerName, Integer>();
-        for (ServerName name : world.here()) {
+        for (ServerName name : world.reachableServers()) {
             if (meta.peers().contains(name) && meta.peersWithLog().contains(name)) {
                 lowered.put(name, action.quorum());
             }
@@ -218,7 +219,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             return new AlreadyDone(world);
         }
         return action.preferredLeaders().stream()
-                .filter(s -> world.here().contains(s)
+                .filter(s -> world.reachableServers().contains(s)
                         && meta.peers().contains(s)
                         && meta.peersWithLog().contains(s))
                 .findFirst()
@@ -255,7 +256,8 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public Outcome verifyCluster(VerifyCluster action) {
         Meta meta = world.meta();
         World natural = world.with(meta.withNaturalQuorum());
-        boolean isRescueNeedless = !meta.loweredQuorums().isEmpty() && natural.elects(world.here());
+        boolean isRescueNeedless =
+                !meta.loweredQuorums().isEmpty() && natural.canElectMetaLeader(world.reachableServers());
         return new Done(isRescueNeedless ? natural : world);
     }
 
@@ -366,7 +368,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         if (node != null && node.role() == action.role()) {
             return node.tags();
         }
-        return world.reserves().stream()
+        return world.standbys().stream()
                 .filter(r -> r.name().equals(action.server()) && r.role() == action.role())
                 .findFirst()
                 .map(Node::tags)
@@ -398,7 +400,11 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
 
     private @Nullable Node findRunningServer(ServerName server) {
         Node node = world.nodes().get(server);
-        return node != null && (node.state() == State.PLAIN || world.here().contains(server)) ? node : null;
+        return node != null
+                        && (node.state() == State.PLAIN
+                                || world.reachableServers().contains(server))
+                ? node
+                : null;
     }
 
     private Outcome refused(String reason) {

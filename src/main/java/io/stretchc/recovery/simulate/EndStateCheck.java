@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class EndStateCheck extends SafetyCheck {
     private final ExpectedEndState expected = trace.expected();
     private final World end = trace.end();
-    private final SortedSet<ServerName> reachable = end.here();
+    private final SortedSet<ServerName> reachable = end.reachableServers();
 
     EndStateCheck(SimulationTrace trace) {
         super(trace);
@@ -70,7 +70,7 @@ final class EndStateCheck extends SafetyCheck {
     private void checkWritableStreamsStayWritable() {
         for (StreamGroup stream : trace.start().streams().values()) {
             StreamGroup streamAtEnd = end.streams().get(stream.id());
-            boolean wasWritable = stream.canElectLeader(trace.start().here());
+            boolean wasWritable = stream.canElectLeader(trace.start().reachableServers());
             if (wasWritable && (streamAtEnd == null || streamAtEnd.leader() == null)) {
                 report(
                         SafetyRule.END,
@@ -142,7 +142,7 @@ final class EndStateCheck extends SafetyCheck {
         }
         var others = new TreeSet<>(reachable);
         drained.forEach(others::remove);
-        if (!end.elects(others)) {
+        if (!end.canElectMetaLeader(others)) {
             reportEndState("the meta group has no quorum without " + drained);
         }
         if (drained.contains(end.meta().leader())) {
@@ -232,7 +232,7 @@ final class EndStateCheck extends SafetyCheck {
                 && before.change() == StreamGroup.PeerChange.NONE
                 && members.equals(before.peers().keySet())
                 && members.size() == stream.replicas()
-                && trace.start().here().containsAll(members)
+                && trace.start().reachableServers().containsAll(members)
                 && reachable.containsAll(members);
     }
 

@@ -78,7 +78,8 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
         expectPeers(ServerGoal.STAYS);
         expectUnreachableRemoved(recover.site());
         boolean hasStandIns = start.nodes().values().stream()
-                .anyMatch(n -> n.role() == Role.STAND_IN && start.here().contains(n.name()));
+                .anyMatch(n ->
+                        n.role() == Role.STAND_IN && start.reachableServers().contains(n.name()));
         return endState(
                 Set.of(Role.STAND_IN),
                 FullyReplicated.ALL,
@@ -190,7 +191,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
      * @param unreachableGoal the goal of declared peers that are unreachable
      */
     private ExpectedEndStates expectPeers(ServerGoal unreachableGoal) {
-        Set<ServerName> reachable = start.here();
+        Set<ServerName> reachable = start.reachableServers();
         for (ServerName peer : start.meta().peers()) {
             if (isVoteOnly(start.nodes().get(peer))) {
                 continue;
@@ -215,7 +216,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
         servers.keySet().stream()
                 .filter(peer -> namedInScope.contains(peer.text()))
                 .forEach(lost::add);
-        lost.removeAll(start.here());
+        lost.removeAll(start.reachableServers());
         lost.forEach(server -> servers.replace(server, ServerGoal.GONE));
     }
 

@@ -80,7 +80,8 @@ final class LeaderOrderCheck {
             Node node = world.nodes().get(peer);
             return node != null
                     && (node.role().votesOnly()
-                            || (expected.isLeaving(peer) && world.here().contains(peer)));
+                            || (expected.isLeaving(peer)
+                                    && world.reachableServers().contains(peer)));
         });
     }
 }

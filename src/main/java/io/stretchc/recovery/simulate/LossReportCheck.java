@@ -26,7 +26,7 @@ final class LossReportCheck extends SafetyCheck {
         if (!trace.expected().isPermanentLoss()) {
             return;
         }
-        SortedSet<ServerName> reachable = trace.start().here();
+        SortedSet<ServerName> reachable = trace.start().reachableServers();
         for (StreamGroup stream : trace.start().streams().values()) {
             LossEntry entry = trace.losses().get(stream.id());
             // A reachable peer without a replica holds nothing, although it can vote.

@@ -45,7 +45,7 @@ record PeerRemovalEffects(World world) {
         if (world.generation() == Generation.RESCUE) {
             return dropPeerAndRefill(after, stream, removed);
         }
-        if (stream.canElectLeader(world.here())) {
+        if (stream.canElectLeader(world.reachableServers())) {
             // Without a matching server, up to 2.11 keep the removed peer listed (2.11.17). 2.12.15 drops it, and
             // then refuses every update with 400/10124.
             StreamGroup unreplaced = world.generation() == Generation.EVERY_VOTE
@@ -53,7 +53,7 @@ record PeerRemovalEffects(World world) {
                     : stream.withoutPeer(removed, PeerChange.STUCK);
             return replacePeer(after, stream, removed).orElse(unreplaced);
         }
-        if (stream.replicasWithData(world.here()).isEmpty()) {
+        if (stream.replicasWithData(world.reachableServers()).isEmpty()) {
             return replacePeer(after, stream, removed).orElse(stream);
         }
         return stream.withPeers(stream.peers(), null, PeerChange.STUCK);
@@ -80,7 +80,7 @@ record PeerRemovalEffects(World world) {
     private static StreamGroup dropPeerAndRefill(World after, StreamGroup stream, ServerName removed) {
         StreamGroup remaining = stream.withoutPeer(removed, stream.change());
         Set<ServerName> members = remaining.peers().keySet();
-        if (!after.here().containsAll(members)) {
+        if (!after.reachableServers().containsAll(members)) {
             return remaining;
         }
         List<ServerName> chosen = after.choosePeers(members, stream.tags(), stream.replicas());

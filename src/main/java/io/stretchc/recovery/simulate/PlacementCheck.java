@@ -87,12 +87,12 @@ final class PlacementCheck extends SafetyCheck {
     }
 
     private void checkStreamsStayWritable() {
-        SortedSet<ServerName> reachableAtStart = trace.start().here();
+        SortedSet<ServerName> reachableAtStart = trace.start().reachableServers();
         World world = after();
         for (StreamGroup start : trace.start().streams().values()) {
             StreamGroup current = world.streams().get(start.id());
             boolean wasWritable = start.canElectLeader(reachableAtStart);
-            if (wasWritable && (current == null || !current.canElectLeader(world.here()))) {
+            if (wasWritable && (current == null || !current.canElectLeader(world.reachableServers()))) {
                 reportOnce(
                         SafetyRule.WORSE,
                         start.id(),
@@ -110,9 +110,9 @@ final class PlacementCheck extends SafetyCheck {
         ExpectedEndState.StreamGoal goal = trace.expected().streams().get(start.id());
         // A stream in the middle of a move has surplus peers, which it may give up.
         int wanted = goal == null ? start.replicas() : Math.min(start.replicas(), goal.replicas());
-        long requiredReplicas =
-                Math.min(wanted, start.replicasWithData(trace.start().here()).size());
-        if (current == null || current.replicasWithData(end.here()).size() < requiredReplicas) {
+        long requiredReplicas = Math.min(
+                wanted, start.replicasWithData(trace.start().reachableServers()).size());
+        if (current == null || current.replicasWithData(end.reachableServers()).size() < requiredReplicas) {
             reportOnce(SafetyRule.WORSE, start.id(), start.id() + " has fewer copies than it had");
         } else if (countSites(end, current) < countSites(trace.start(), start)
                 && !trace.losses().containsKey(start.id())) {

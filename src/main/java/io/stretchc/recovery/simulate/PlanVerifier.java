@@ -48,7 +48,9 @@ public final class PlanVerifier {
         }
         Plan plan = planned.plan();
         SiteName site = plan.scenario().site();
-        World start = World.of(input.snapshot(), input.about(site).joined(site).topology());
+        World start = World.of(
+                input.snapshot(),
+                input.withFailureScope(site).withoutUnjoinedServers(site).topology());
         Proof proof = prover.prove(start, plan);
         if (proof.holds()) {
             lastSafePlan = plan;

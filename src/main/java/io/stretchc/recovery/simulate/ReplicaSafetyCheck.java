@@ -58,7 +58,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
         if (stream != null
                 && action.is(OVERRIDES_WITHOUT_STREAM_QUORUM)
-                && !stream.canElectLeader(world.here())
+                && !stream.canElectLeader(world.reachableServers())
                 && !trace.reportsLossOf(stream)) {
             report(
                     SafetyRule.EVICTION,
@@ -69,10 +69,10 @@ final class ReplicaSafetyCheck extends SafetyCheck {
 
     /** Streams with fewer than three peers are exempt, because they pause during any restart. */
     private void checkQuorumDuringRestart(ServerName server, World world) {
-        SortedSet<ServerName> others = new TreeSet<>(world.here());
+        SortedSet<ServerName> others = new TreeSet<>(world.reachableServers());
         others.remove(server);
         boolean isOnlyPeer = world.meta().size() == 1; // a single server pauses during any restart
-        if (!isOnlyPeer && world.meta().leader() != null && !world.elects(others)) {
+        if (!isOnlyPeer && world.meta().leader() != null && !world.canElectMetaLeader(others)) {
             report(SafetyRule.RESTART, "without " + server + " the meta group has no quorum, while it is restarted");
         }
         for (StreamGroup stream : world.streams().values()) {
@@ -93,7 +93,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
             return;
         }
         after().nodes().values().stream()
-                .filter(n -> after().here().contains(n.name()))
+                .filter(n -> after().reachableServers().contains(n.name()))
                 .filter(n -> !Upgrades.areCompatible(n.version(), newNode.version()))
                 .findFirst()
                 .ifPresent(other -> report(
@@ -108,7 +108,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         if (replica == null || replica.isEmpty() || trace.reportsLossOf(stream)) {
             return;
         }
-        SortedSet<ServerName> reachable = world.here();
+        SortedSet<ServerName> reachable = world.reachableServers();
         long safeReplicas = stream.replicasWithData(reachable).entrySet().stream()
                 .filter(e -> !e.getKey().equals(server))
                 .filter(e -> replica.equals(Replica.UNKNOWN) || e.getValue().compareTo(replica) >= 0)
@@ -130,8 +130,8 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         World after = after();
         StreamGroup streamAfter = after.streams().get(before.id());
         boolean electsEmpty = streamAfter != null
-                && !before.canElectLeader(before().here())
-                && streamAfter.canElectEmptyLeader(after.here());
+                && !before.canElectLeader(before().reachableServers())
+                && streamAfter.canElectEmptyLeader(after.reachableServers());
         if (electsEmpty && trace.actions().stream().skip(step).anyMatch(a -> isRecreationOf(a, before))) {
             reportOnce(
                     SafetyRule.EMPTY,
@@ -147,7 +147,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
 
     private void checkDataHolderStays(StreamGroup stream, ServerName server, World world, Action action) {
         Replica replica = stream.peers().getOrDefault(server, Replica.EMPTY);
-        SortedSet<ServerName> reachable = world.here();
+        SortedSet<ServerName> reachable = world.reachableServers();
         boolean hasEmptyPeers = stream.peers().entrySet().stream()
                 .anyMatch(e -> reachable.contains(e.getKey()) && e.getValue().isEmpty());
         if (reachable.contains(server) && !replica.isEmpty() && hasEmptyPeers) {
@@ -159,7 +159,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
     }
 
     private void checkMessagesSurvive(World world) {
-        SortedSet<ServerName> reachable = world.here();
+        SortedSet<ServerName> reachable = world.reachableServers();
         for (StreamGroup stream : world.streams().values()) {
             Optional<Replica> fullestNow = findFullestReplica(stream, reachable);
             if (fullestNow.isEmpty()
@@ -174,7 +174,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
             StreamGroup start = trace.start().streams().get(stream.id());
             Optional<Replica> fullestAtStart = start == null
                     ? Optional.empty()
-                    : findFullestReplica(start, trace.start().here());
+                    : findFullestReplica(start, trace.start().reachableServers());
             if (fullestAtStart.isPresent()
                     && fullestAtStart.get().lastSequence() > 0
                     && (fullestNow.isEmpty() || fullestNow.get().compareTo(fullestAtStart.get()) < 0)) {
@@ -191,7 +191,8 @@ final class ReplicaSafetyCheck extends SafetyCheck {
     /** Returns whether an unreachable server that was not attested lost has a replica with messages. */
     private static boolean hasUnreachableDataHolder(StreamGroup stream, World world) {
         return stream.peers().entrySet().stream()
-                .filter(e -> !e.getValue().isEmpty() && !world.here().contains(e.getKey()))
+                .filter(e ->
+                        !e.getValue().isEmpty() && !world.reachableServers().contains(e.getKey()))
                 .anyMatch(e -> {
                     Node node = world.nodes().get(e.getKey());
                     SiteName site = node == null ? null : node.site();

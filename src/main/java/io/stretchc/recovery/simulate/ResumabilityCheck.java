@@ -64,7 +64,7 @@ final class ResumabilityCheck extends SafetyCheck {
         return world.mapStreams(s -> {
             var copies = new TreeMap<>(s.peers());
             copies.keySet()
-                    .removeIf(n -> world.here().contains(n)
+                    .removeIf(n -> world.reachableServers().contains(n)
                             && Tag.matches(
                                     Objects.requireNonNull(world.nodes().get(n)).tags(), s.tags()));
             List<Replica> held = s.peers().entrySet().stream()
@@ -83,9 +83,9 @@ final class ResumabilityCheck extends SafetyCheck {
     private static World withoutLeaders(World world) {
         Meta meta = world.meta();
         var running = new TreeSet<>(meta.peersWithLog());
-        running.retainAll(world.here());
-        return world.with(
-                        new Meta(meta.peers(), meta.size(), running, meta.loweredQuorums(), /* wasRescued= */ false, null))
+        running.retainAll(world.reachableServers());
+        return world.with(new Meta(
+                        meta.peers(), meta.size(), running, meta.loweredQuorums(), /* wasRescued= */ false, null))
                 .mapStreams(s -> s.withLeader(null))
                 .clearRestartedMembers();
     }

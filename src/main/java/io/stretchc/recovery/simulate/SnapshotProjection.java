@@ -45,7 +45,7 @@ public final class SnapshotProjection {
 
     private SnapshotProjection(World world, DeadPeerStatus deadPeerStatus) {
         this.world = world;
-        this.reachable = world.here();
+        this.reachable = world.reachableServers();
 
         this.deadPeerStatus = deadPeerStatus;
     }

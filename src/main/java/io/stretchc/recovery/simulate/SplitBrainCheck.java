@@ -35,7 +35,7 @@ final class SplitBrainCheck extends SafetyCheck {
     }
 
     private void checkWorld(World world) {
-        SortedSet<ServerName> reachable = world.here();
+        SortedSet<ServerName> reachable = world.reachableServers();
         if (ElectionModel.of(world, reachable).canSplit()) {
             reportOnce(
                     SafetyRule.SPLIT,
@@ -48,7 +48,7 @@ final class SplitBrainCheck extends SafetyCheck {
         }
         var members = new TreeSet<>(partitioned); // a removed server still knows the former, larger group
         members.retainAll(trace.start().meta().peers());
-        if (trace.start().elects(members) && world.elects(reachable)) {
+        if (trace.start().canElectMetaLeader(members) && world.canElectMetaLeader(reachable)) {
             reportOnce(SafetyRule.SPLIT, "meta", describeSplit("the meta group", partitioned, reachable));
         }
         for (Map.Entry<StreamId, StreamGroup> entry : world.streams().entrySet()) {
@@ -86,6 +86,8 @@ final class SplitBrainCheck extends SafetyCheck {
     /** Returns whether the server itself is reachable, and not a stand-in under its name. */
     private static boolean isOriginalReachable(World world, ServerName name) {
         Node node = world.nodes().get(name);
-        return node != null && node.role() != Role.STAND_IN && world.here().contains(name);
+        return node != null
+                && node.role() != Role.STAND_IN
+                && world.reachableServers().contains(name);
     }
 }

@@ -139,7 +139,7 @@ enum StatePrecondition {
                 concernsStream
                         ? stream != null && hasPeerOutsideMetaGroup(start, stream)
                         : start.streams().values().stream().anyMatch(any -> hasPeerOutsideMetaGroup(start, any));
-            case RUNNING_SERVERS_ARE_META_PEERS -> !start.meta().peers().containsAll(start.here());
+            case RUNNING_SERVERS_ARE_META_PEERS -> !start.meta().peers().containsAll(start.reachableServers());
             case META_GROUP_SIZE_MATCHES_ITS_PEERS ->
                 !concernsStream && start.meta().size() != start.meta().peers().size();
             case DECLARED_META_PEERS_ARE_REACHABLE ->
@@ -147,7 +147,8 @@ enum StatePrecondition {
             case NO_STANDBY_IS_A_META_PEER ->
                 !concernsStream && scenario instanceof Scenario.Refill && hasStandbyPeer(start);
             case QUORUMS_TOLERATE_A_RESTART ->
-                !concernsStream && start.here().stream().anyMatch(server -> isNeededForQuorum(start, server));
+                !concernsStream
+                        && start.reachableServers().stream().anyMatch(server -> isNeededForQuorum(start, server));
         };
     }
 
@@ -159,7 +160,7 @@ enum StatePrecondition {
     }
 
     private static boolean hasEmptyReachablePeer(World start, StreamGroup stream) {
-        return start.here().stream()
+        return start.reachableServers().stream()
                 .anyMatch(server ->
                         StreamGroup.Replica.EMPTY.equals(stream.peers().get(server)));
     }
@@ -173,7 +174,7 @@ enum StatePrecondition {
     }
 
     private static boolean hasUnreachableDeclaredPeer(World start) {
-        Set<ServerName> reachable = start.here();
+        Set<ServerName> reachable = start.reachableServers();
         return start.declared().servers().stream()
                 .anyMatch(server -> start.meta().peers().contains(server) && !reachable.contains(server));
     }
@@ -186,9 +187,9 @@ enum StatePrecondition {
 
     /** Streams with fewer than three peers do not count: they pause during any restart. */
     private static boolean isNeededForQuorum(World start, ServerName server) {
-        Set<ServerName> reachable = start.here();
-        Set<ServerName> others = World.without(start.here(), server);
-        if (start.elects(reachable) && !start.elects(others)) {
+        Set<ServerName> reachable = start.reachableServers();
+        Set<ServerName> others = World.without(start.reachableServers(), server);
+        if (start.canElectMetaLeader(reachable) && !start.canElectMetaLeader(others)) {
             return true;
         }
         return start.streams().values().stream()

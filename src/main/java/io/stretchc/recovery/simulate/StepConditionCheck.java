@@ -117,7 +117,7 @@ final class StepConditionCheck extends SafetyCheck {
 
     private static void addWorldsWithLostMessages(Map<String, World> failure, StreamGroup stream, World after) {
         for (ServerName member : stream.peers().keySet()) {
-            if (stream.peers().size() > 1 && after.here().contains(member)) {
+            if (stream.peers().size() > 1 && after.reachableServers().contains(member)) {
                 failure.put("if " + member + " has no message", after.with(stream.withEmptyStoresOn(Set.of(member))));
             }
         }
@@ -131,15 +131,15 @@ final class StepConditionCheck extends SafetyCheck {
         Set<ServerName> members =
                 stream == null ? world.meta().peers() : stream.peers().keySet();
         return members.stream()
-                .filter(m ->
-                        world.here().contains(m) && !action.preferredLeaders().contains(m))
+                .filter(m -> world.reachableServers().contains(m)
+                        && !action.preferredLeaders().contains(m))
                 .findFirst();
     }
 
     /** Returns whether a survivor held messages of the stream at the start, or its backup has some. */
     private boolean mustHaveMessages(StreamGroup stream, Action action) {
         StreamGroup start = trace.start().stream(stream.id());
-        SortedSet<ServerName> reachable = trace.start().here();
+        SortedSet<ServerName> reachable = trace.start().reachableServers();
         if (action.backup() != null && action.backup().lastSequence() > 0) {
             return true;
         }

@@ -84,7 +84,7 @@ final class StepOrderCheck extends SafetyCheck {
                 || (action.is(OVERRIDES_WITHOUT_META_LEADER) && world.meta().leader() == null)
                 || (action.is(OVERRIDES_WITHOUT_STREAM_QUORUM)
                         && stream != null
-                        && !stream.canElectLeader(world.here()));
+                        && !stream.canElectLeader(world.reachableServers()));
     }
 
     /**
@@ -147,7 +147,7 @@ final class StepOrderCheck extends SafetyCheck {
         return stream == null
                 ? 0
                 : stream.peers().keySet().stream()
-                        .filter(n -> !world.here().contains(n))
+                        .filter(n -> !world.reachableServers().contains(n))
                         .count();
     }
 
@@ -172,7 +172,7 @@ final class StepOrderCheck extends SafetyCheck {
         ServerName leaving =
                 action.stoppedServer() == null ? world.nameOf(action.removedMetaPeer()) : action.stoppedServer();
         if (leaving != null
-                && world.here().contains(leaving)
+                && world.reachableServers().contains(leaving)
                 && world.meta().peers().contains(leaving)
                 && (metaLeaderCandidates.isEmpty() || metaLeaderCandidates.contains(leaving))) {
             report(

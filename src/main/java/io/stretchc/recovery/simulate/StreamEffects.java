@@ -21,7 +21,7 @@ import java.util.TreeSet;
 /** The effects of the actions that change one stream. */
 record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reachable) {
     StreamEffects(World world, StreamGroup stream) {
-        this(world, stream, world.here());
+        this(world, stream, world.reachableServers());
     }
 
     /**

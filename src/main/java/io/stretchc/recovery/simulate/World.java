@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param declared what the topology declares
  * @param nodes the servers that run or have run
- * @param reserves the standby servers that a plan may start, with their tags
+ * @param standbys the standby servers that a plan may start, with their tags
  * @param cuts the sites in which no server is reachable
  * @param attested the sites that the operator has attested to be down
  * @param removed the names that the meta group remembers as removed. They are refused for five minutes; on 2.9 to
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record World(
         Declaration declared,
         SortedMap<ServerName, Node> nodes,
-        List<Node> reserves,
+        List<Node> standbys,
         Meta meta,
         SortedMap<StreamId, StreamGroup> streams,
         SortedSet<SiteName> cuts,
@@ -60,7 +60,7 @@ public record World(
 
     /** Returns the oldest version among the reachable servers, or among all if none is reachable. */
     public ServerVersion version() {
-        SortedSet<ServerName> reachable = here();
+        SortedSet<ServerName> reachable = reachableServers();
         return nodes.values().stream()
                 .filter(n -> reachable.isEmpty() || reachable.contains(n.name()))
                 .map(Node::version)
@@ -75,7 +75,7 @@ public record World(
     }
 
     /** Returns the reachable servers: those that run with JetStream, outside the unreachable sites. */
-    public SortedSet<ServerName> here() {
+    public SortedSet<ServerName> reachableServers() {
         var reachable = new TreeSet<ServerName>();
         nodes.values().stream()
                 .filter(n -> n.state() == Node.State.UP)
@@ -85,15 +85,15 @@ public record World(
     }
 
     /** Returns whether these servers, seeing only each other, can elect a leader of the meta group. */
-    public boolean elects(Set<ServerName> voters) {
+    public boolean canElectMetaLeader(Set<ServerName> voters) {
         return ElectionModel.of(this, voters).canElectLeader();
     }
 
     /** Applies what groups do by themselves: leaders without a quorum step down, and streams elect new ones. */
     World settled() {
-        SortedSet<ServerName> reachable = here();
+        SortedSet<ServerName> reachable = reachableServers();
         ServerName leader = meta.leader();
-        World now = leader != null && (!reachable.contains(leader) || !elects(reachable))
+        World now = leader != null && (!reachable.contains(leader) || !canElectMetaLeader(reachable))
                 ? with(meta.withLeader(null))
                 : this;
         return now.mapStreams(s -> s.settled(reachable));
@@ -104,10 +104,10 @@ public record World(
      * join and receive the Raft log.
      */
     World afterElection() {
-        if (meta.leader() != null || !elects(here())) {
+        if (meta.leader() != null || !canElectMetaLeader(reachableServers())) {
             return this;
         }
-        SortedSet<ServerName> reachable = here();
+        SortedSet<ServerName> reachable = reachableServers();
         Meta group = meta.withLeader(reachable.stream()
                 .filter(s -> meta.peers().contains(s) && meta.peersWithLog().contains(s))
                 .findFirst()
@@ -130,8 +130,8 @@ public record World(
      */
     List<ServerName> choosePeers(Collection<ServerName> members, List<String> tags, int wanted) {
         List<ServerName> remaining =
-                candidates(here().stream().filter(members::contains).toList(), List.of(), tags);
-        return Stream.concat(remaining.stream(), candidates(here(), remaining, tags).stream())
+                candidates(reachableServers().stream().filter(members::contains).toList(), List.of(), tags);
+        return Stream.concat(remaining.stream(), candidates(reachableServers(), remaining, tags).stream())
                 .limit(wanted)
                 .toList();
     }
@@ -140,7 +140,7 @@ public record World(
     Optional<ServerName> chooseAdditionalPeer(
             Collection<ServerName> remaining, @Nullable ServerName leaving, List<String> tags) {
         List<ServerName> others =
-                here().stream().filter(n -> !n.equals(leaving)).toList();
+                reachableServers().stream().filter(n -> !n.equals(leaving)).toList();
         return candidates(others, remaining, tags).stream().findFirst();
     }
 
@@ -195,17 +195,17 @@ public record World(
     World withStartedServer(Node node) {
         var left = new TreeSet<>(cuts);
         left.removeIf(site -> site.equals(node.site()));
-        return new World(declared, nodes, reserves, meta, streams, left, attested, removed, forgetful).with(node);
+        return new World(declared, nodes, standbys, meta, streams, left, attested, removed, forgetful).with(node);
     }
 
     World with(Node node) {
         var all = new TreeMap<>(nodes);
         all.put(node.name(), node);
-        return new World(declared, all, reserves, meta, streams, cuts, attested, removed, forgetful);
+        return new World(declared, all, standbys, meta, streams, cuts, attested, removed, forgetful);
     }
 
     World with(Meta other) {
-        return new World(declared, nodes, reserves, other, streams, cuts, attested, removed, forgetful);
+        return new World(declared, nodes, standbys, other, streams, cuts, attested, removed, forgetful);
     }
 
     World with(StreamGroup stream) {
@@ -215,7 +215,7 @@ public record World(
     }
 
     World with(SortedMap<StreamId, StreamGroup> others) {
-        return new World(declared, nodes, reserves, meta, others, cuts, attested, removed, forgetful);
+        return new World(declared, nodes, standbys, meta, others, cuts, attested, removed, forgetful);
     }
 
     World mapStreams(UnaryOperator<StreamGroup> change) {
@@ -225,32 +225,50 @@ public record World(
     }
 
     World attested(SiteName site) {
-        return new World(declared, nodes, reserves, meta, streams, cuts, with(attested, site), removed, forgetful);
+        return new World(declared, nodes, standbys, meta, streams, cuts, with(attested, site), removed, forgetful);
     }
 
     World removed(ServerName server) {
         return new World(
-                declared, nodes, reserves, meta, streams, cuts, attested, with(removed, server), new TreeSet<>());
+                declared, nodes, standbys, meta, streams, cuts, attested, with(removed, server), new TreeSet<>());
     }
 
     /** Forgets that a name was removed. The leader that admits it tells all other peers. */
     World withReadmitted(ServerName server) {
-        return new World(declared, nodes, reserves, meta, streams, cuts, attested, without(removed, server), forgetful);
+        return new World(declared, nodes, standbys, meta, streams, cuts, attested, without(removed, server), forgetful);
     }
 
     /** Marks those of these names as removed that are not peers. */
     World withRemovalsRemembered(Collection<ServerName> names) {
         var all = new TreeSet<>(removed);
         names.stream().filter(n -> !meta.peers().contains(n)).forEach(all::add);
-        return new World(declared, nodes, reserves, meta, streams, cuts, attested, all, forgetful);
+        return new World(declared, nodes, standbys, meta, streams, cuts, attested, all, forgetful);
     }
 
     World clearRestartedMembers() {
-        return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, new TreeSet<>());
+        return new World(declared, nodes, standbys, meta, streams, cuts, attested, removed, new TreeSet<>());
     }
 
     /** Records that a peer has restarted, and so has forgotten the removed names. */
     World withRestartedPeer(ServerName server) {
-        return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, with(forgetful, server));
+        return new World(declared, nodes, standbys, meta, streams, cuts, attested, removed, with(forgetful, server));
+    }
+
+    /** @deprecated Use {@link #reachableServers}. */
+    @Deprecated
+    public SortedSet<ServerName> here() {
+        return reachableServers();
+    }
+
+    /** @deprecated Use {@link #canElectMetaLeader}. */
+    @Deprecated
+    public boolean elects(Set<ServerName> voters) {
+        return canElectMetaLeader(voters);
+    }
+
+    /** @deprecated Use {@link #standbys}. */
+    @Deprecated
+    public List<Node> reserves() {
+        return standbys();
     }
 }

@@ -44,11 +44,11 @@ final class WorldReader {
     private final TreeMap<ServerName, Node> nodes = new TreeMap<>();
 
     WorldReader(ClusterSnapshot snapshot, ResolvedTopology topology) {
-        this.snapshot = snapshot.naming(topology.everyName());
+        this.snapshot = snapshot.withMemberNames(topology.everyName());
         this.topology = topology;
         membership = new MembershipView(topology.backbone(), this.snapshot);
         declared = new DeclaredStreamIndex(topology);
-        oldestVersion = snapshot.release()
+        oldestVersion = snapshot.oldestVersion()
                 .or(() -> Optional.ofNullable(topology.backbone().version()))
                 .orElse(ServerFact.SUPPORTED.since());
     }
@@ -57,9 +57,9 @@ final class WorldReader {
         var reserves = new ArrayList<>(
                 topology.backbone().standbys().stream().map(this::stoppedNode).toList());
         topology.backbone().voters().forEach(s -> nodes.put(s.name(), stoppedNode(s)));
-        snapshot.members().forEach(s -> nodes.put(s.name(), reachableNode(s)));
+        snapshot.ownClusterServers().forEach(s -> nodes.put(s.name(), reachableNode(s)));
         // A server of a connected cluster votes in the meta group, but holds no stream of this cluster.
-        snapshot.partners()
+        snapshot.connectedClusterVoters()
                 .forEach(s -> nodes.put(s.name(), toNode(s, null, List.of(Tag.NO_STREAMS), Role.SERVER, State.UP)));
         // The original of a running stand-in may take its place again.
         topology.backbone().voters().stream()
@@ -93,7 +93,7 @@ final class WorldReader {
         }
         var declaredServers = new TreeSet<ServerName>();
         topology.backbone().servers().forEach(s -> declaredServers.add(s.name()));
-        snapshot.partners().forEach(s -> declaredServers.add(s.name()));
+        snapshot.connectedClusterVoters().forEach(s -> declaredServers.add(s.name()));
         return new World(
                 new Declaration(
                         Tag.normalize(topology.backbone().uniqueTag().prefix()), declaredServers, topology.source()),
@@ -163,11 +163,11 @@ final class WorldReader {
             }
         }
         var informed = new TreeSet<>(peers);
-        snapshot.members().stream()
+        snapshot.ownClusterServers().stream()
                 .filter(ServerState::hasEmptyMetaLog)
                 .forEach(server -> informed.remove(server.name()));
         // A standalone server is its own leader.
-        ServerName leader = snapshot.ungrouped() && !peers.isEmpty()
+        ServerName leader = snapshot.hasNoMetaGroup() && !peers.isEmpty()
                 ? peers.first()
                 : snapshot.meta().now().leader();
         return new Meta(peers, size, informed, rescue, /* wasRescued= */ false, leader);

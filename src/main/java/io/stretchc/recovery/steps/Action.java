@@ -194,8 +194,8 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     /** What proves that a step without postconditions is complete. */
     enum CompletionEvidence {
         /**
-         * A successful reply to the request. A reply alone is not enough: the simulator's rule {@code EFFECT} rejects
-         * such a step unless it has a postcondition.
+         * The default for ordinary actions. Their postconditions decide; the simulator's rule {@code EFFECT} rejects
+         * such a step without any, because a reply alone proves nothing.
          */
         REPLY,
         /** The operator's confirmation, given before the run. */

@@ -21,7 +21,7 @@ public sealed interface MetaCondition extends Condition {
     record MetaLeaderElected() implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.ungrouped()
+            return snapshot.hasNoMetaGroup()
                     || (hasMetaLeader(snapshot) && countReachablePeers(snapshot) >= snapshot.quorum());
         }
 
@@ -157,7 +157,7 @@ public sealed interface MetaCondition extends Condition {
             implements MetaCondition, Condition.OfServers {
         @Override
         public boolean holds(ClusterSnapshot snapshot, ServerName server) {
-            if (snapshot.ungrouped()) {
+            if (snapshot.hasNoMetaGroup()) {
                 return true;
             }
             return new MetaLeaderElected().holds(snapshot)
@@ -209,7 +209,7 @@ public sealed interface MetaCondition extends Condition {
     record NotMetaMember(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.ungrouped()
+            return snapshot.hasNoMetaGroup()
                     || (hasMetaLeader(snapshot) && !snapshot.meta().hasMember(server));
         }
 

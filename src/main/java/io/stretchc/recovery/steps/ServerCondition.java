@@ -221,6 +221,7 @@ public sealed interface ServerCondition extends Condition {
 
     private static boolean isClusterMemberWith(
             ClusterSnapshot snapshot, ServerName server, Predicate<ServerState> test) {
-        return snapshot.members().stream().anyMatch(state -> state.name().equals(server) && test.test(state));
+        return snapshot.ownClusterServers().stream()
+                .anyMatch(state -> state.name().equals(server) && test.test(state));
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before the conditions that must hold immediately before the action
  * @param after the conditions that must hold afterwards; they are observed in the cluster, not taken from a reply
- * @param within the timeout for the postconditions, in whole seconds
+ * @param within the timeout in whole seconds, from the beginning of the step; {@code StepWatchdog} restarts it on progress
  * @param undo how to undo the step, or null if it is irreversible
  * @param byHand how the operator performs the step without stretchc
  * @param reason why the plan has the step at this position

@@ -86,7 +86,7 @@ public sealed interface StreamCondition extends Condition {
     record StreamNeverWritten(StreamId stream) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.members().stream().noneMatch(server -> server.jetstream() == JetStream.UNKNOWN)
+            return snapshot.ownClusterServers().stream().noneMatch(server -> server.jetstream() == JetStream.UNKNOWN)
                     && stream.in(snapshot).map(state -> holds(snapshot, state)).orElse(true);
         }
 
@@ -241,7 +241,7 @@ public sealed interface StreamCondition extends Condition {
         }
 
         private static boolean mayRunJetStream(ClusterSnapshot snapshot, Member member) {
-            return snapshot.members().stream()
+            return snapshot.ownClusterServers().stream()
                     .anyMatch(
                             server -> server.peer().equals(member.peer()) && server.jetstream() != JetStream.DISABLED);
         }

@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * @param from the version that the server runs before
  * @param to the version that the server runs afterwards
- * @param guarded whether the configuration gets {@value #FLAG}. Without that flag, a 2.15 server sends Raft entries
+ * @param usesFeatureFlag whether the configuration gets {@value #FLAG}. Without that flag, a 2.15 server sends Raft entries
  *     that crash servers up to 2.12
  */
 @JsonTypeName("upgrade_server")
@@ -28,7 +28,7 @@ public record UpgradeServer(
         @JsonProperty("role") Role role,
         @JsonProperty("from") ServerVersion from,
         @JsonProperty("to") ServerVersion to,
-        @JsonProperty("guarded") @Stored(optional = true) boolean guarded)
+        @JsonProperty("guarded") @Stored(optional = true) boolean usesFeatureFlag)
         implements Action.OnServer {
     /** The setting that lets servers up to 2.12 run beside a 2.15 server. Adding or removing it needs a restart. */
     public static final String FLAG = "feature_flags { js_raft_delete_range: false }";
@@ -36,7 +36,7 @@ public record UpgradeServer(
     @Override
     public String title() {
         return "Restart the " + role.title() + " " + server + " with nats-server " + to + " instead of " + from
-                + (guarded ? ", and with `js_raft_delete_range` off" : "");
+                + (usesFeatureFlag ? ", and with `js_raft_delete_range` off" : "");
     }
 
     @Override
@@ -47,7 +47,7 @@ public record UpgradeServer(
     @Override
     public Set<Trait> traits() {
         Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS_SERVER);
-        if (guarded) {
+        if (usesFeatureFlag) {
             traits.add(COMPATIBLE_WITH_OLDER_SERVERS);
         }
         return traits;
@@ -62,5 +62,11 @@ public record UpgradeServer(
     @Override
     public ServerVersion installs() {
         return to;
+    }
+
+    /** @deprecated Use {@link #usesFeatureFlag}. */
+    @Deprecated
+    public boolean guarded() {
+        return usesFeatureFlag();
     }
 }

@@ -312,7 +312,7 @@ final class ObserverTest {
 
         ClusterSnapshot snapshot = Snapshots.of(cluster);
 
-        assertThat(snapshot.unheard()).containsExactly(new ServerName("b"));
+        assertThat(snapshot.partiallyObservedServers()).containsExactly(new ServerName("b"));
         assertThat(snapshot.meta().now().leader()).isEqualTo(new ServerName("b"));
         assertThat(snapshot.gaps())
                 .anyMatch(

@@ -98,7 +98,7 @@ class RestartSafetyTest {
 
     private RestartSafety withLaggingConsumerReplica(String server) {
         ClusterSnapshot snapshot = world.snapshot()
-                .replacing((group, peer) -> !group.consumer().isEmpty() && peer.is(new ServerName(server))
+                .withMappedMembers((group, peer) -> !group.consumer().isEmpty() && peer.is(new ServerName(server))
                         ? peer.withKeepsUp(false)
                         : peer);
         return RestartSafety.of(snapshot, RESTARTING);

@@ -220,8 +220,8 @@ class ResolverTest {
     void serverWithASchemaErrorIsDoubtful() {
         String yaml = "sites: [{ name: s, servers: [{ name: a, tgas: [x] }, { name: b }] }]\n";
 
-        assertThat(server(yaml, "a").doubtful()).isTrue();
-        assertThat(server(yaml, "b").doubtful()).isFalse();
+        assertThat(server(yaml, "a").hasSchemaErrors()).isTrue();
+        assertThat(server(yaml, "b").hasSchemaErrors()).isFalse();
     }
 
     @Test
@@ -230,8 +230,8 @@ class ResolverTest {
                 "sites: [{ name: s, defaults: { tgas: [x] }, servers: [{ name: a }] }, { name: t, servers: [{ name: b"
                         + " }] }]\n";
 
-        assertThat(server(yaml, "a").doubtful()).isTrue();
-        assertThat(server(yaml, "b").doubtful()).isFalse();
+        assertThat(server(yaml, "a").hasSchemaErrors()).isTrue();
+        assertThat(server(yaml, "b").hasSchemaErrors()).isFalse();
     }
 
     private static final String HEAD = "format: 1\ncluster: { name: C, server_version: 2.10.27 }\n";

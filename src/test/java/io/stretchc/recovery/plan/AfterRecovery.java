@@ -117,7 +117,7 @@ public final class AfterRecovery {
                 .map(m -> new Member(
                         m.name(),
                         m.peer(),
-                        new Member.Now(m.keepsUp(), !m.keepsUp(), 0, m.now().active())))
+                        new Member.Now(m.keepsUp(), !m.keepsUp(), 0, m.now().sinceLastContact())))
                 .toList();
         return new ClusterSnapshot(
                 s.cluster(),

@@ -57,7 +57,7 @@ final class ConnectedClustersTest {
         var lost = new Scenario.Recover(new SiteName("apac_3"));
         PlanInput input = new PlanInput(
                         World.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), world.snapshot(), "sha256:s", null)
-                .about(lost.site());
+                .withFailureScope(lost.site());
 
         PlanResult result = Planner.plan(input, lost);
 
@@ -137,7 +137,7 @@ final class ConnectedClustersTest {
         var both =
                 new ClusterSnapshot(seen.cluster(), seen.domain(), servers, seen.meta(), seen.streams(), seen.gaps());
 
-        assertThat(both.partners()).isEmpty();
+        assertThat(both.connectedClusterVoters()).isEmpty();
     }
 
     private static ServerName name(String text) {

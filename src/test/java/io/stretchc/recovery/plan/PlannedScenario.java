@@ -73,7 +73,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             case "return" -> after(word, left(version), new Scenario.Return(US));
             case "readmit" -> {
                 World seen = World.of(StalePeerFixtures.removed(version, "us_1").snapshot(), LostSite.RICH);
-                World start = with(seen, seen.reserves(), List.of(new ServerName("us_1")));
+                World start = with(seen, seen.standbys(), List.of(new ServerName("us_1")));
                 yield new PlannedScenario(word, start, LostSite.RICH, StalePeerFixtures.readmit(version));
             }
             case "purge" ->
@@ -142,7 +142,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
 
     /** A plan may count on the servers that the topology has, those too in whose place stand-ins run. */
     public static World counting(World world, ResolvedTopology topology) {
-        List<Node> reserves = World.of(AfterRecovery.observe(world), topology).reserves();
+        List<Node> reserves = World.of(AfterRecovery.observe(world), topology).standbys();
         return with(world, reserves, world.removed());
     }
 

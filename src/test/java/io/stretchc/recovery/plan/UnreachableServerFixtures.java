@@ -127,7 +127,7 @@ public final class UnreachableServerFixtures {
         return Worlds.world(
                 world.uniquePrefix(),
                 nodes,
-                world.reserves(),
+                world.standbys(),
                 world.meta(),
                 streams,
                 new TreeSet<>(),

@@ -54,7 +54,7 @@ class ConsumerRepairsTest {
     void secretsReachTheServerButNotTheJournal() throws QueryFault {
         var account = new ScriptedAccount();
 
-        assertThat(startRun(account).rescale(FOO, CONSUMERS).making().make().good())
+        assertThat(startRun(account).rescale(FOO, CONSUMERS).making().make().mayHaveSucceeded())
                 .isTrue();
 
         assertThat(account.requests).hasSize(2).allMatch(request -> request.contains("t0k3n"));
@@ -113,7 +113,7 @@ class ConsumerRepairsTest {
                 .making()
                 .make();
 
-        assertThat(reply.good()).isFalse();
+        assertThat(reply.mayHaveSucceeded()).isFalse();
         assertThat(account.requests).isEmpty();
     }
 

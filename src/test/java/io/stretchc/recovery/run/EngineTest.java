@@ -315,7 +315,7 @@ class EngineTest {
             seen.streams().stream()
                     .filter(snapshot -> snapshot.members().size() > 2)
                     .flatMap(snapshot -> Stream.ofNullable(snapshot.now().leader()))
-                    .filter(l -> !run.cluster().world().here().contains(l))
+                    .filter(l -> !run.cluster().world().reachableServers().contains(l))
                     .forEach(leading::add);
             return seen;
         };
@@ -338,11 +338,11 @@ class EngineTest {
         for (int point : uninterrupted.cluster().distinctKillPoints()) {
             var run = new SimulatedRun(uninterrupted.scenario());
             run.killAt(point);
-            down += run.cluster().world().here().contains(emea2) ? 0 : 1;
+            down += run.cluster().world().reachableServers().contains(emea2) ? 0 : 1;
 
             run.runToEnd();
 
-            assertThat(run.cluster().world().here()).contains(emea2);
+            assertThat(run.cluster().world().reachableServers()).contains(emea2);
         }
         assertThat(down).isEqualTo(1);
     }

@@ -27,7 +27,8 @@ class ObservedProgressTest {
 
         upgrade.loseJournal();
 
-        assertThat(Progress.of(upgrade.cluster().journal).called(restarts.get(0).id()))
+        assertThat(Progress.of(upgrade.cluster().journal)
+                        .wasCalled(restarts.get(0).id()))
                 .isTrue();
     }
 

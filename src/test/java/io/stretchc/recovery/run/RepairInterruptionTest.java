@@ -58,7 +58,7 @@ class RepairInterruptionTest {
         List<Entry> journal = run.cluster().journal;
         Progress afterRepair = Progress.of(journal.subList(0, journal.indexOf(repair) + 1));
 
-        assertThat(afterRepair.called(repair.step())).isFalse();
+        assertThat(afterRepair.wasCalled(repair.step())).isFalse();
         assertThat(afterRepair.hasRepair(repair.step(), kind)).isTrue();
     }
 

@@ -31,10 +31,10 @@ class SafetyNetsTest {
     void aRestoreIsNotDoneUntilItsConsumersExistAlsoAfterResuming() throws Exception {
         var run = SimulatedRun.of("recover-backup", "2.10.27");
 
-        assertThatThrownBy(() -> apply(run, Call.Reply.passing("no suitable peers.")))
+        assertThatThrownBy(() -> apply(run, Call.Reply.transientFailure("no suitable peers.")))
                 .hasMessageContainingAll("not all of its consumers", "no suitable peers");
 
-        apply(run, Call.Reply.good("recreated"));
+        apply(run, Call.Reply.success("recreated"));
         assertThat(run.printedLines).contains("  recreated");
         assertThat(run.cluster().calls())
                 .filteredOn(call -> call.contains("STREAM.RESTORE"))
@@ -49,9 +49,9 @@ class SafetyNetsTest {
                 new WithConsumers(run.cluster(), consumers),
                 usual.driver(),
                 usual.recorder(),
-                usual.pace(),
-                usual.voice(),
-                usual.judge(),
+                usual.clock(),
+                usual.listener(),
+                usual.endCheck(),
                 usual.consent(),
                 run.moves,
                 Long.MAX_VALUE);

@@ -174,7 +174,7 @@ public final class SimulatedCluster implements Cluster, Clock {
      * two more, which were acknowledged before the loss.
      */
     private StreamGroup withUnreachableReplicas(StreamGroup s) {
-        SortedSet<ServerName> here = world.here();
+        SortedSet<ServerName> here = world.reachableServers();
         boolean majority = s.canElectLeader(here);
         long unseen = majority ? highestReachableSequence(s) : Math.max(5, highestReachableSequence(s)) + 2;
         var copies = new TreeMap<>(s.peers());
@@ -248,7 +248,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         setWorld(new World(
                 w.declared(),
                 nodes,
-                w.reserves(),
+                w.standbys(),
                 w.meta(),
                 w.streams(),
                 new TreeSet<>(),
@@ -262,7 +262,8 @@ public final class SimulatedCluster implements Cluster, Clock {
         var peers = new TreeSet<>(world.meta().peers());
         Stream.of(servers)
                 .map(ServerName::new)
-                .filter(n -> world.removed().contains(n) && !world.here().contains(n))
+                .filter(n ->
+                        world.removed().contains(n) && !world.reachableServers().contains(n))
                 .forEach(peers::add);
         setWorld(with(peers));
     }
@@ -303,7 +304,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         World w = world;
         Meta m = w.meta();
         int size = m.size() + peers.size() - m.peers().size();
-        long here = peers.stream().filter(n -> w.here().contains(n)).count();
+        long here = peers.stream().filter(n -> w.reachableServers().contains(n)).count();
         ServerName leader = here > size / 2 || !m.loweredQuorums().isEmpty() ? m.leader() : null;
         return with(new Meta(peers, size, m.peersWithLog(), m.loweredQuorums(), m.wasRescued(), leader));
     }
@@ -313,7 +314,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         return new World(
                 w.declared(),
                 w.nodes(),
-                w.reserves(),
+                w.standbys(),
                 meta,
                 w.streams(),
                 w.cuts(),
@@ -428,7 +429,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** Returns the highest sequence on a reachable replica; negative if none has any content. */
     private long highestReachableSequence(StreamGroup s) {
         return s.peers().entrySet().stream()
-                .filter(e -> world.here().contains(e.getKey()))
+                .filter(e -> world.reachableServers().contains(e.getKey()))
                 .mapToLong(e -> e.getValue().lastSequence())
                 .filter(n -> n != StreamGroup.Replica.UNKNOWN.lastSequence())
                 .max()
@@ -488,8 +489,9 @@ public final class SimulatedCluster implements Cluster, Clock {
     private void publish(StreamGroup s) {
         long last = highestReachableSequence(s);
         var copies = new TreeMap<>(s.peers());
-        copies.replaceAll(
-                (n, c) -> world.here().contains(n) && c.lastSequence() == last ? new StreamGroup.Replica(last + 1) : c);
+        copies.replaceAll((n, c) -> world.reachableServers().contains(n) && c.lastSequence() == last
+                ? new StreamGroup.Replica(last + 1)
+                : c);
         long have = copies.values().stream()
                 .filter(c -> c.lastSequence() == last + 1)
                 .count();
@@ -515,7 +517,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         return new World(
                 w.declared(),
                 w.nodes(),
-                w.reserves(),
+                w.standbys(),
                 w.meta(),
                 streams,
                 w.cuts(),
@@ -633,7 +635,7 @@ public final class SimulatedCluster implements Cluster, Clock {
         if (reply instanceof Driver.Outcome.Failed failed) {
             return failed.why();
         }
-        return reply instanceof Call.Reply callReply && !callReply.good() ? callReply.text() : "";
+        return reply instanceof Call.Reply callReply && !callReply.mayHaveSucceeded() ? callReply.text() : "";
     }
 
     /** Whether the first request of this kind is lost, or its reply. */
@@ -755,14 +757,14 @@ public final class SimulatedCluster implements Cluster, Clock {
     public Call.Reply restore(RestoreStream action, Sending sending) {
         return call("$JS.API.STREAM.RESTORE." + action.stream().name(), () -> {
             if (isLostOnce(Fault.REQUESTS_ARE_LOST, "restore")) {
-                return Call.Reply.passing("no answer");
+                return Call.Reply.transientFailure("no answer");
             }
             if (world.streams().containsKey(action.stream())) {
-                return Call.Reply.fatal("400/10058 stream name already in use");
+                return Call.Reply.permanentFailure("400/10058 stream name already in use");
             }
             Outcome restored = ActionEffects.apply(action, with(action.stream(), action.replicas()));
             if (!restored.isSuccess()) {
-                return Call.Reply.passing(reason(restored));
+                return Call.Reply.transientFailure(reason(restored));
             }
             try {
                 sending.begins();
@@ -783,8 +785,8 @@ public final class SimulatedCluster implements Cluster, Clock {
             setWorld(restored.world());
             acknowledged.put(action.stream(), action.backup().lastSequence());
             return isLostOnce(Fault.REPLIES_ARE_LOST, "restore")
-                    ? Call.Reply.passing("no answer")
-                    : Call.Reply.good("restored");
+                    ? Call.Reply.transientFailure("no answer")
+                    : Call.Reply.success("restored");
         });
     }
 
@@ -813,7 +815,7 @@ public final class SimulatedCluster implements Cluster, Clock {
                 if (isLostOnce(Fault.REPLIES_ARE_LOST, subject)) {
                     return List.of();
                 }
-                return world.here().stream()
+                return world.reachableServers().stream()
                         .map(s -> outcome.isSuccess()
                                 ? "{\"server\":\"" + s + "\",\"prev_quorum\":4,\"new_quorum\":" + quorum + "}"
                                 : error(reason(outcome)))
@@ -925,7 +927,7 @@ public final class SimulatedCluster implements Cluster, Clock {
                         + " messages with it");
             }
             boolean copied = existing.peers().keySet().stream()
-                    .anyMatch(c -> world.here().contains(c));
+                    .anyMatch(c -> world.reachableServers().contains(c));
             var rest = new TreeMap<>(world.streams());
             rest.remove(existing.id());
             acknowledged.remove(existing.id());
@@ -954,7 +956,7 @@ public final class SimulatedCluster implements Cluster, Clock {
                 return List.of(new ServerName(preferred));
             }
             List<ServerName> able = others.stream()
-                    .filter(s -> world.here().contains(s) && !s.equals(leader))
+                    .filter(s -> world.reachableServers().contains(s) && !s.equals(leader))
                     .sorted()
                     .toList();
             return able.stream()

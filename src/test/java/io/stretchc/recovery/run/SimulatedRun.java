@@ -80,7 +80,7 @@ final class SimulatedRun {
     boolean isSendingBackup() {
         Progress progress = Progress.of(cluster.journal);
         return scenario.plan().steps().stream()
-                .anyMatch(step -> progress.sending(step.id()) && !progress.done(step.id()));
+                .anyMatch(step -> progress.hasBegunSending(step.id()) && !progress.isDone(step.id()));
     }
 
     /** Returns whether {@code apply} would start the engine: the plan has begun, or planning again finds work. */

@@ -29,7 +29,7 @@ class StreamUpdaterTest {
     void anUpdateKeepsSettingsThatChangedSinceTheSnapshot() throws QueryFault {
         var account = new ScriptedAccount("{\"config\":{\"max_msgs\":10,\"description\":\"new\"}}");
 
-        assertThat(edit(account, RAISE).good()).isTrue();
+        assertThat(edit(account, RAISE).mayHaveSucceeded()).isTrue();
         assertThat(account.requests)
                 .last()
                 .isEqualTo("$JS.API.STREAM.UPDATE.foo {\"max_msgs\":20,\"description\":\"new\"}");
@@ -41,7 +41,7 @@ class StreamUpdaterTest {
 
         Call.Reply reply = edit(account, RAISE);
 
-        assertThat(reply.refusal()).isTrue();
+        assertThat(reply.isRefusal()).isTrue();
         assertThat(reply.text()).contains("`max_msgs` is `50`");
         assertThat(account.requests).noneMatch(request -> request.contains("UPDATE"));
     }
@@ -50,7 +50,7 @@ class StreamUpdaterTest {
     void nothingIsSentIfAHealthyStreamDoesNotReportItsConfiguration() throws QueryFault {
         var account = new ScriptedAccount(ScriptedAccount.ERROR);
 
-        assertThat(edit(account, RAISE).good()).isFalse();
+        assertThat(edit(account, RAISE).mayHaveSucceeded()).isFalse();
         assertThat(account.requests).noneMatch(request -> request.contains("UPDATE"));
     }
 

@@ -97,7 +97,7 @@ final class StuckClusters {
                         .anyMatch(call -> call.startsWith("$JS.API.STREAM.LEADER.STEPDOWN."));
         run.cluster().snapshotFilter = snapshot -> hasNewLeader.getAsBoolean()
                 ? snapshot
-                : snapshot.replacing((group, peer) ->
+                : snapshot.withMappedMembers((group, peer) ->
                         !group.stream().isEmpty() && peer.is(upgraded) ? peer.withKeepsUp(false) : peer);
         return new Stuck(run, hasNewLeader);
     }

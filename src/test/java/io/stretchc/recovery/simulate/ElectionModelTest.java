@@ -47,7 +47,7 @@ class ElectionModelTest {
             String version, int alive, int blank, int fresh, boolean elects) {
         World world = world(version, 6, alive, 0, 0, blank, fresh);
 
-        assertThat(world.elects(world.here())).isEqualTo(elects);
+        assertThat(world.canElectMetaLeader(world.reachableServers())).isEqualTo(elects);
     }
 
     @Test
@@ -56,9 +56,9 @@ class ElectionModelTest {
         World two = world("2.15.1", 6, 0, 3, 2, 0, 0);
         World one = world("2.15.1", 6, 0, 3, 1, 0, 0);
 
-        assertThat(three.elects(three.here())).isTrue();
-        assertThat(ElectionModel.of(two, two.here()).canSplit()).isFalse();
-        assertThat(ElectionModel.of(one, one.here()).canSplit()).isTrue();
+        assertThat(three.canElectMetaLeader(three.reachableServers())).isTrue();
+        assertThat(ElectionModel.of(two, two.reachableServers()).canSplit()).isFalse();
+        assertThat(ElectionModel.of(one, one.reachableServers()).canSplit()).isTrue();
     }
 
     @Test
@@ -95,12 +95,12 @@ class ElectionModelTest {
     }
 
     private static int assertAgreesWithBruteForce(World world) {
-        List<ServerName> voters = new ArrayList<>(world.here());
+        List<ServerName> voters = new ArrayList<>(world.reachableServers());
         int all = (1 << voters.size()) - 1;
         var elects = new boolean[all + 1];
         for (int set = 0; set <= all; set++) {
             elects[set] = anyCandidateWins(world, subset(voters, set));
-            assertThat(world.elects(subset(voters, set)))
+            assertThat(world.canElectMetaLeader(subset(voters, set)))
                     .as("%s %s by %s", world.version(), world.meta(), subset(voters, set))
                     .isEqualTo(elects[set]);
         }
@@ -110,7 +110,7 @@ class ElectionModelTest {
                 split = elects[b];
             }
         }
-        assertThat(ElectionModel.of(world, world.here()).canSplit())
+        assertThat(ElectionModel.of(world, world.reachableServers()).canSplit())
                 .as("%s %s", world.version(), world.meta())
                 .isEqualTo(split);
         return all + 1;

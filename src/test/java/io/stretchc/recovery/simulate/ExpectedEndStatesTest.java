@@ -77,7 +77,7 @@ class ExpectedEndStatesTest {
     }
 
     private static boolean isReachablePeer(PlannedScenario planned, ServerName server) {
-        return planned.start().here().contains(server)
+        return planned.start().reachableServers().contains(server)
                 && planned.start().meta().peers().contains(server);
     }
 

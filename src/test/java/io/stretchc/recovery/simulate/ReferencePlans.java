@@ -41,9 +41,9 @@ final class ReferencePlans {
     private ReferencePlans(World world, SiteName lost) {
         this.world = world;
         this.lost = lost;
-        this.alive = List.copyOf(world.here());
+        this.alive = List.copyOf(world.reachableServers());
         this.dead = world.meta().peers().stream()
-                .filter(stream -> !world.here().contains(stream))
+                .filter(stream -> !world.reachableServers().contains(stream))
                 .toList();
         this.survivingSite = alive.isEmpty() ? lost : siteOf(alive.get(0));
     }
@@ -59,7 +59,7 @@ final class ReferencePlans {
             return Optional.empty();
         }
         builder.addPreamble();
-        if (!world.elects(world.here())) {
+        if (!world.canElectMetaLeader(world.reachableServers())) {
             builder.restoreQuorum();
         }
         builder.plan.add(new AwaitMetaLeader());
@@ -72,7 +72,7 @@ final class ReferencePlans {
         var losses = new ArrayList<LossEntry>();
         for (StreamGroup stream : world.streams().values()) {
             var held = new TreeMap<>(stream.peers());
-            held.keySet().retainAll(world.here());
+            held.keySet().retainAll(world.reachableServers());
             long last = held.values().stream()
                     .mapToLong(c -> c.lastSequence())
                     .max()
@@ -108,16 +108,16 @@ final class ReferencePlans {
             return Optional.empty();
         }
         Map<StreamId, List<String>> moves = new TreeMap<>();
-        boolean lacksQuorum = !world.elects(world.here());
+        boolean lacksQuorum = !world.canElectMetaLeader(world.reachableServers());
         for (StreamGroup stream : world.streams().values()) {
-            if (world.here().containsAll(stream.peers().keySet())) {
+            if (world.reachableServers().containsAll(stream.peers().keySet())) {
                 continue;
             }
             List<String> tags = findTargetTags(stream);
             if (tags == null && world.generation() != Generation.KNOWN_PEERS) {
                 return Optional.empty();
             }
-            lacksQuorum |= !stream.canElectLeader(world.here());
+            lacksQuorum |= !stream.canElectLeader(world.reachableServers());
             moves.put(stream.id(), tags == null ? List.of() : tags);
         }
         addPreamble();
@@ -126,7 +126,7 @@ final class ReferencePlans {
         if (standIns && world.streams().values().stream().anyMatch(this::wouldComeBackEmpty)) {
             return Optional.empty();
         }
-        boolean electing = !world.elects(world.here());
+        boolean electing = !world.canElectMetaLeader(world.reachableServers());
         if (electing || standIns) {
             restoreQuorum();
         }
@@ -211,7 +211,7 @@ final class ReferencePlans {
     private void move(StreamId id, List<String> tags) {
         StreamGroup stream = stream(id);
         boolean hasSurvivor = hasSurvivor(stream);
-        if (hasSurvivor && tags.equals(stream.tags()) && stream.canElectLeader(world.here())) {
+        if (hasSurvivor && tags.equals(stream.tags()) && stream.canElectLeader(world.reachableServers())) {
             // an update that changes no tag moves nothing
             stream.peers().keySet().stream().filter(dead::contains).forEach(n -> {
                 plan.add(BarePlans.remap(new StreamId(id.account(), id.name()), n));
@@ -227,7 +227,8 @@ final class ReferencePlans {
     }
 
     private boolean hasSurvivor(StreamGroup stream) {
-        return stream.peers().keySet().stream().anyMatch(n -> world.here().contains(n));
+        return stream.peers().keySet().stream()
+                .anyMatch(n -> world.reachableServers().contains(n));
     }
 
     private void await(StreamGroup stream) {

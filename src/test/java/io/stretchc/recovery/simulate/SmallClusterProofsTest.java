@@ -53,7 +53,7 @@ class SmallClusterProofsTest {
                                 ReferencePlans.losses(world),
                                 new Scenario.Recover(new SiteName("a")));
                         assertThat(proof.violations())
-                                .as("%s alive %s: %s", names, world.here(), plan.get())
+                                .as("%s alive %s: %s", names, world.reachableServers(), plan.get())
                                 .isEmpty();
                         proved++;
                         prefixes += proof.prefixes();
@@ -109,7 +109,7 @@ class SmallClusterProofsTest {
     /** Moves all unreachable servers into the lost site, as a failure scope does. */
     private static World withUnreachableAsOneSite(World w) {
         var nodes = new TreeMap<>(w.nodes());
-        nodes.replaceAll((name, n) -> w.here().contains(name)
+        nodes.replaceAll((name, n) -> w.reachableServers().contains(name)
                 ? n
                 : new Node(
                         n.name(),
@@ -121,7 +121,7 @@ class SmallClusterProofsTest {
                         n.processId(),
                         n.configLoadTime()));
         return Worlds.world(
-                w.uniquePrefix(), nodes, w.reserves(), w.meta(), w.streams(), w.cuts(), w.attested(), w.removed());
+                w.uniquePrefix(), nodes, w.standbys(), w.meta(), w.streams(), w.cuts(), w.attested(), w.removed());
     }
 
     private static List<ServerName> names(int... perSite) {

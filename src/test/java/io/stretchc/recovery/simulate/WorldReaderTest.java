@@ -30,7 +30,7 @@ class WorldReaderTest {
         World world = lost();
 
         assertThat(world.cuts()).containsExactly(US);
-        assertThat(world.here()).containsExactlyElementsOf(Worlds.names("emea_1 emea_2 emea_3"));
+        assertThat(world.reachableServers()).containsExactlyElementsOf(Worlds.names("emea_1 emea_2 emea_3"));
         assertThat(world.meta().peers()).hasSize(6);
         assertThat(world.meta().leader()).isNull();
         assertThat(world.generation()).isEqualTo(Generation.EVERY_VOTE);

@@ -60,7 +60,7 @@ public final class Worlds {
         return new World(
                 world.declared(),
                 nodes,
-                world.reserves(),
+                world.standbys(),
                 world.meta(),
                 world.streams(),
                 cuts,
@@ -144,7 +144,7 @@ public final class Worlds {
         var seen = new TreeMap<StreamId, StreamGroup>();
         for (StreamGroup stream : world.streams().values()) {
             var copies = new TreeMap<>(stream.peers());
-            var here = world.here();
+            var here = world.reachableServers();
             copies.replaceAll((k, c) -> here.contains(k) ? c : Replica.UNKNOWN);
             seen.put(stream.id(), stream.withPeers(copies, stream.leader(), stream.change()));
         }

@@ -216,7 +216,7 @@ public abstract class AbstractScenarioPlanner {
     /** Moves the leader of a stream to its preferred site, if it has one and the leader may be elsewhere by then. */
     protected final void moveLeaderToPreferredSite(StreamAssessment stream) {
         ProjectedState projected = steps.projected();
-        boolean peersChange = projected.hasNewPeers(stream)
+        boolean peersChange = projected.hasPeerChanges(stream)
                 || stream.peers().size() < stream.replicas()
                 || !finalHosts().containsAll(stream.peers());
         List<ServerName> possiblePeers =

@@ -63,7 +63,7 @@ public final class ClusterSteps {
      * @param siteState what the operator confirms; it completes "its servers are ..."
      */
     public void addSiteLossChecks(String siteState) {
-        SiteName site = context.site();
+        SiteName site = context.failureScope();
         List<ServerName> lostServers = context.allNamesInSite();
         addCensus(
                 new PreflightCheck(List.of(site)),

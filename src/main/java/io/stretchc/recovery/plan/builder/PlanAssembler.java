@@ -209,7 +209,7 @@ final class PlanAssembler {
             Optional<Replica> orphaned = stream.orphanedReplica();
             if (orphaned.isPresent()) {
                 losses.add(LossReport.forOrphanedReplica(stream, orphaned.get()));
-            } else if (scenario.lost() == null && projected.hasNewPeers(stream)) {
+            } else if (scenario.lost() == null && projected.hasPeerChanges(stream)) {
                 findReducedRedundancy(stream, finalPlacements).ifPresent(losses::add);
             }
         }
@@ -258,7 +258,7 @@ final class PlanAssembler {
     /** This is only a warning, because other streams may leave those servers first. */
     private List<String> describeMovesWithoutStorage() {
         var capacity = new MoveCapacity(context, PlacementSearch.amongSurvivors(context));
-        return projected.moves().stream()
+        return projected.placementChanges().stream()
                 .flatMap(move -> capacity.reserve(move.stream(), move.tags()).stream())
                 .map(shortage -> shortage.problem() + " Make room first, or the step may fail.")
                 .toList();
@@ -324,7 +324,7 @@ final class PlanAssembler {
     }
 
     private Optional<String> describeTransferVolume() {
-        long bytes = projected.moves().stream()
+        long bytes = projected.placementChanges().stream()
                 .mapToLong(move -> move.stream().replicas() * move.stream().bytes())
                 .sum();
         long gigabytes = bytes / BYTES_PER_GIGABYTE;

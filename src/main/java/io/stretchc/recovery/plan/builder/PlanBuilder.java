@@ -5,8 +5,9 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 /**
  * Builds the steps of one plan through three factories that share the step sequence and the projected state.
  *
- * <p>A factory method that returns a {@link StepDraft} has added nothing yet; the caller ends with {@link
- * StepDraft#addWithReason}. A method whose name starts with {@code add} appends a step that always has the same reason.
+ * <p>A factory method that returns a {@link StepDraft} has not added the step, but may have changed the
+ * {@link ProjectedState}, so the caller must end with {@link StepDraft#addWithReason}.
+ * A method whose name starts with {@code add} appends a step that always has the same reason.
  */
 public final class PlanBuilder {
     private final ProjectedState projected;

@@ -40,7 +40,7 @@ public final class ProjectedState {
 
     private final StreamChanges unchanged = new StreamChanges();
     private final Map<StreamId, StreamChanges> changesByStream = new HashMap<>();
-    private final List<Move> moves = new ArrayList<>();
+    private final List<Move> placementChanges = new ArrayList<>();
     private final Set<ServerName> restartedServers = new HashSet<>();
     private final SortedMap<ServerName, List<String>> hostTags;
 
@@ -54,7 +54,7 @@ public final class ProjectedState {
     }
 
     /** Returns whether the stream is moved, is scaled or loses a peer. */
-    public boolean hasNewPeers(StreamAssessment stream) {
+    public boolean hasPeerChanges(StreamAssessment stream) {
         return isMovedOrScaled(stream.id())
                 || !changesOf(stream.id()).removedPeers.isEmpty();
     }
@@ -104,8 +104,9 @@ public final class ProjectedState {
         return Objects.requireNonNullElse(changesOf(stream.id()).replicas, stream.replicas());
     }
 
-    List<Move> moves() {
-        return Collections.unmodifiableList(moves);
+    /** Returns the changes of placement tags so far. Scaling and peer replacements are not included. */
+    List<Move> placementChanges() {
+        return Collections.unmodifiableList(placementChanges);
     }
 
     boolean isRestarted(ServerName server) {
@@ -123,7 +124,7 @@ public final class ProjectedState {
         if (!tags.isEmpty()) {
             changes.effectiveTags = tags;
         }
-        moves.add(new Move(stream, tags));
+        placementChanges.add(new Move(stream, tags));
     }
 
     void recordScaling(StreamAssessment stream, int replicas) {

@@ -83,7 +83,7 @@ public final class RollingRestart {
                         .thenComparing(server -> server.equals(context.metaLeader()))
                         .thenComparing(server ->
                                 context.preferredLeaders(groupOf(server)).contains(server))
-                        .thenComparing(context::siteOf)
+                        .thenComparing(context::failureScopeOf)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }

@@ -128,7 +128,7 @@ public final class ServerSteps {
     /** Restarts a server with another version, once the other servers are current and no stream depends on it. */
     public StepDraft upgrade(ServerModel model, UpgradeServer action, List<ServerName> otherServers) {
         ServerName server = action.server();
-        String featureFlag = action.guarded() ? ", and with this line added: `" + UpgradeServer.FLAG + "`" : "";
+        String featureFlag = action.usesFeatureFlag() ? ", and with this line added: `" + UpgradeServer.FLAG + "`" : "";
         String undo = Messages.format("""
                     start nats-server %s again, with the same store and the former configuration, before anybody uses
                     what only %s has""", action.from(), action.to());

@@ -93,7 +93,7 @@ public final class StreamSteps {
     public StepDraft move(StreamAssessment stream, List<String> tags) {
         StepDraft step = draft("move", new MoveStream(stream.id(), tags))
                 .requires(new MetaLeaderElected())
-                .requires(dataIsHeld(stream, null))
+                .requires(involveAndRequireItsData(stream, null))
                 .requires(oldValueIfRequired(new StreamTagged(stream.id(), projected.configuredTags(stream))))
                 .ensures(new StreamTagged(stream.id(), tags))
                 .disruptive("give it its old placement again");
@@ -122,7 +122,7 @@ public final class StreamSteps {
         int oldReplicas = projected.replicas(stream);
         StepDraft step = draft("scale", new ScaleStream(stream.id(), replicas))
                 .requires(new MetaLeaderElected(), new ReportedOffline(deadPeers))
-                .requires(dataIsHeld(stream, null))
+                .requires(involveAndRequireItsData(stream, null))
                 .requires(oldValueIfRequired(new StreamScaled(stream.id(), oldReplicas)))
                 .ensures(new StreamScaled(stream.id(), replicas))
                 .disruptive("scale it to " + oldReplicas + " again");
@@ -132,7 +132,7 @@ public final class StreamSteps {
             waitAdvice = "before the command, wait until `nats server report jetstream` shows "
                     + NameLists.joinAll(deadPeers) + " as offline; ";
             step = step.timeout(StepTimeouts.OFFLINE_DETECTION_TIMEOUT);
-            if (stream.hasLostQuorum()) {
+            if (stream.hasOnlyMinorityLeft()) {
                 step = step.irreversible(); // It discards what only the dead majority had.
             }
         }
@@ -146,8 +146,9 @@ public final class StreamSteps {
     StepDraft replacePeer(StreamAssessment stream, Peer peer, List<Condition> preconditions, String undo) {
         ServerName name = peer.name();
         boolean reachable = name != null && context.isReachable(name);
-        List<Condition> dataIsSafe =
-                reachable && !stream.isDegraded() ? List.of(fullyReplicated(stream)) : dataIsHeld(stream, name);
+        List<Condition> dataIsSafe = reachable && !stream.isDegraded()
+                ? List.of(fullyReplicated(stream))
+                : involveAndRequireItsData(stream, name);
         if (name != null) {
             projected.recordPeerRemoval(stream, name);
         }
@@ -355,7 +356,7 @@ public final class StreamSteps {
      *
      * @param leavingPeer the peer that this step removes, if any
      */
-    private List<Condition> dataIsHeld(StreamAssessment stream, @Nullable ServerName leavingPeer) {
+    private List<Condition> involveAndRequireItsData(StreamAssessment stream, @Nullable ServerName leavingPeer) {
         projected.recordInvolvement(stream);
         if (projected.isMovedOrScaled(stream.id())) {
             return List.of(fullyReplicated(stream));

@@ -18,7 +18,7 @@ final class UnknownVersions {
     static List<String> warnings(PlanningContext context, List<Step> steps) {
         var warnings = new ArrayList<String>();
         for (ServerVersion running :
-                filterUnknown(context.snapshot().members().stream().map(ServerState::version))) {
+                filterUnknown(context.snapshot().ownClusterServers().stream().map(ServerState::version))) {
             warnings.add(Messages.format("""
                     Servers run nats-server %s, which is unknown to this version of stretchc.%s Its elections, reloads
                     and stream moves may differ. Update stretchc, or rehearse this plan in a lab

@@ -390,7 +390,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     /** Converging also ends an evacuation, although the operator may only want to change the topology. */
     private void warnIfEvacuationEnds() {
-        List<ServerName> evacuated = context.snapshot().evacuated(context.cluster()).stream()
+        List<ServerName> evacuated = context.snapshot().drainedServers(context.cluster()).stream()
                 .filter(change::changes)
                 .toList();
         if (!evacuated.isEmpty()) {

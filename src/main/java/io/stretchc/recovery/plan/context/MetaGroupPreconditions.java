@@ -33,7 +33,7 @@ final class MetaGroupPreconditions {
 
     /** A member that disabled its JetStream was not removed, and its store still holds its replicas. */
     List<Refusal> checkJetStreamIsEnabled() {
-        List<ServerName> disabled = context.snapshot().switchedOff().stream()
+        List<ServerName> disabled = context.snapshot().metaMembersWithJetStreamDisabled().stream()
                 .filter(context.declaredVoters()::contains)
                 .toList();
         if (disabled.isEmpty()) {
@@ -63,7 +63,7 @@ final class MetaGroupPreconditions {
                     The site `%s` was called lost, but these servers answer: %s.
 
                     If the site is back, nothing needs to be forced: see `stretchc status`. If it is to be given up, stop its
-                    servers first. If these are stand-ins of an unfinished plan, apply that plan again.%s""", context.site(), running, alternative));
+                    servers first. If these are stand-ins of an unfinished plan, apply that plan again.%s""", context.failureScope(), running, alternative));
     }
 
     /** The loss of an entire site needs a failover, not a fallback. */
@@ -80,8 +80,8 @@ final class MetaGroupPreconditions {
     private boolean isDown(Site site) {
         return !context.declaredVoters(site).isEmpty()
                 && context.reachableServers().keySet().stream()
-                        .noneMatch(server ->
-                                context.siteOf(server).equals(site.name().text()));
+                        .noneMatch(server -> context.failureScopeOf(server)
+                                .equals(site.name().text()));
     }
 
     private String describeFailoverOptions(Site site) {
@@ -102,7 +102,7 @@ final class MetaGroupPreconditions {
         return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """
                     No server outside the site `%s` answers with JetStream on.
 
-                    Start the servers of the other sites first.""", context.site()));
+                    Start the servers of the other sites first.""", context.failureScope()));
     }
 
     List<Refusal> checkMembershipIsKnown() {
@@ -125,7 +125,7 @@ final class MetaGroupPreconditions {
         if (!context.cluster().hasMetaGroup()) {
             return List.of();
         }
-        if (context.snapshot().ungrouped()) {
+        if (context.snapshot().hasNoMetaGroup()) {
             return List.of(Refusal.of(Reason.NO_LEADER, """
                     No server has JetStream yet, so there is no meta group that could wait for one of them.
 

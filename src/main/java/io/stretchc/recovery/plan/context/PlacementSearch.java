@@ -193,7 +193,7 @@ public final class PlacementSearch {
             return List.of();
         }
         return servers.stream()
-                .filter(server -> context.homeSiteOf(server).equals(preferred.text()))
+                .filter(server -> context.declaredSiteOf(server).equals(preferred.text()))
                 .sorted()
                 .toList();
     }

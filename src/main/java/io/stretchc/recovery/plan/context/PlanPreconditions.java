@@ -1,9 +1,9 @@
 package io.stretchc.recovery.plan.context;
 
-import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.ANY;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.BRIDGE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.DIAGNOSIS;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.EVACUATE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.FALLBACK;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.HOME;
@@ -36,7 +36,7 @@ public final class PlanPreconditions {
     /** The kind of plan, as far as it matters to the checks. Most constants are named after a {@link Scenario}. */
     public enum Purpose {
         /** The scenario is not chosen yet, so only the checks apply that every diagnosis needs. */
-        ANY,
+        DIAGNOSIS,
         /** A plan in which no stream gets other servers: a refill, or the restore of a site that was never lost. */
         NO_STREAM_MOVES,
         RECOVER,
@@ -121,17 +121,17 @@ public final class PlanPreconditions {
                 always(snapshot::checkSingleMetaLeader),
                 always(snapshot::checkNoDuplicateNames),
                 always(snapshot::checkNoPartition),
-                exceptFor(snapshot::checkNoUndeclaredServers, ANY, PURGE, CONVERGE, CONVERGE_WITH_RESTARTS),
+                exceptFor(snapshot::checkNoUndeclaredServers, DIAGNOSIS, PURGE, CONVERGE, CONVERGE_WITH_RESTARTS),
                 onlyFor(snapshot::checkSomeServerStays, CONVERGE, CONVERGE_WITH_RESTARTS),
                 always(snapshot::checkVersionsAreSupported),
-                exceptFor(snapshot::checkVersionsShareTechnique, ANY, PURGE, UPGRADE),
+                exceptFor(snapshot::checkVersionsShareTechnique, DIAGNOSIS, PURGE, UPGRADE),
                 onlyFor(snapshot::checkVersionsKnowSettings, CONVERGE, CONVERGE_WITH_RESTARTS),
                 always(streams::checkNamesAreValid),
                 always(metaGroup::checkJetStreamIsEnabled),
                 always(streams::checkAllAreServed),
-                onlyFor(snapshot::checkServersReportedStreams, ANY));
+                onlyFor(snapshot::checkServersReportedStreams, DIAGNOSIS));
         List<Check> streamLeadersAreSound = List.of(
-                exceptFor(streams::checkNoLeaderIsBehind, ANY, NO_STREAM_MOVES, RECOVER, BRIDGE),
+                exceptFor(streams::checkNoLeaderIsBehind, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE),
                 onlyFor(
                         streams::checkAllHaveLeaders,
                         RESTORE,
@@ -151,7 +151,7 @@ public final class PlanPreconditions {
                 onlyFor(rejoin::checkNoneWasRemovedWhileRunning, RESTORE, RETURN, FALLBACK),
                 exceptFor(
                         snapshot::checkServersReportedStreams,
-                        ANY,
+                        DIAGNOSIS,
                         NO_STREAM_MOVES,
                         PURGE,
                         UPGRADE,
@@ -159,8 +159,8 @@ public final class PlanPreconditions {
                         CONVERGE_WITH_RESTARTS,
                         EVACUATE),
                 onlyFor(metaGroup::checkSurvivorsExist, RECOVER, BRIDGE, RESTORE, RETURN),
-                exceptFor(metaGroup::checkMembershipIsKnown, ANY, NO_STREAM_MOVES, PURGE),
-                exceptFor(metaGroup::checkLeaderExists, ANY, NO_STREAM_MOVES, RECOVER, BRIDGE, RETURN),
+                exceptFor(metaGroup::checkMembershipIsKnown, DIAGNOSIS, NO_STREAM_MOVES, PURGE),
+                exceptFor(metaGroup::checkLeaderExists, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE, RETURN),
                 onlyFor(rejoin::checkOtherSitesAreMembers, RESTORE, RETURN),
                 onlyFor(rejoin::checkReturningServersAreDeclared, RETURN),
                 onlyFor(
@@ -174,7 +174,7 @@ public final class PlanPreconditions {
                         EVACUATE),
                 onlyFor(rejoin::checkReplacementsAreDeclared, RESTORE),
                 onlyFor(rejoin::checkFormerNamesAreDown, RESTORE),
-                exceptFor(rejoin::checkNoStandbysRun, ANY, NO_STREAM_MOVES, RECOVER, BRIDGE, RESTORE, PURGE),
+                exceptFor(rejoin::checkNoStandbysRun, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE, RESTORE, PURGE),
                 onlyFor(rejoin::checkSiteWasNotRemoved, RETURN),
                 onlyFor(rejoin::checkSiteRestoresQuorum, RETURN),
                 onlyFor(rejoin::checkNoneWasReplaced, READMIT),
@@ -182,7 +182,12 @@ public final class PlanPreconditions {
                 onlyFor(rejoin::checkNoNeededHolderStops, READMIT),
                 onlyFor(rejoin::checkFailoverIsComplete, RESTORE, READMIT),
                 onlyFor(streams::checkTwoReplicaStreamsCanGrow, UPGRADE, CONVERGE_WITH_RESTARTS),
-                onlyFor(streams::checkAllAreFullyReplicated, UPGRADE, CONVERGE, CONVERGE_WITH_RESTARTS, EVACUATE));
+                onlyFor(
+                        streams::checkNoneIsMovingOrPartlyReplicated,
+                        UPGRADE,
+                        CONVERGE,
+                        CONVERGE_WITH_RESTARTS,
+                        EVACUATE));
         List<Check> techniqueExists = List.of(
                 onlyFor(rejoin::checkFollowerCanRestart, READMIT),
                 onlyFor(metaGroup::checkQuorumCanBeRestored, RECOVER, BRIDGE));

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlanningContext {
     private final PlanInput input;
-    private final @Nullable SiteName site;
+    private final @Nullable SiteName failureScope;
     private final DeclaredStreamIndex declaredStreams;
     private final ServerVersion version;
     private final SortedMap<ServerName, ServerModel> models = new TreeMap<>();
@@ -81,18 +81,18 @@ public final class PlanningContext {
      */
     public PlanningContext(PlanInput input, @Nullable SiteName site) {
         this.input = input;
-        this.site = site;
+        this.failureScope = site;
         topology = input.topology().source();
         declaredStreams = new DeclaredStreamIndex(input.topology());
-        snapshot = input.snapshot().naming(input.topology().everyName());
-        version = snapshot.release().orElse(ServerFact.SUPPORTED.since());
+        snapshot = input.snapshot().withMemberNames(input.topology().everyName());
+        version = snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since());
         census = Census.of(snapshot, Census.ExpectedServers.of(input.topology()));
 
         cluster().standbys().stream()
                 .filter(standby -> standby.role() != Role.STAND_IN)
                 .forEach(standby -> models.put(standby.name(), standby));
         cluster().servers().forEach(server -> models.put(server.name(), server));
-        for (ServerState server : snapshot.members()) {
+        for (ServerState server : snapshot.ownClusterServers()) {
             if (server.jetstream() != ServerState.JetStream.DISABLED) {
                 reachableServers.put(server.name(), server);
             } else if (cluster()
@@ -106,12 +106,13 @@ public final class PlanningContext {
                 .filter(server -> !isInSite(server) && roleOf(server) != Role.ARBITER)
                 .toList();
 
-        List<ServerName> joinedVoters =
-                ServerModel.names(input.joined(site).topology().backbone().voters());
+        List<ServerName> joinedVoters = ServerModel.names(
+                input.withoutUnjoinedServers(site).topology().backbone().voters());
         Optional<SortedSet<ServerName>> knownMembers = snapshot.metaMembers(joinedVoters);
         membershipKnown = knownMembers.isPresent();
-        connectedClusterMembers =
-                snapshot.partners().stream().map(ServerState::name).toList();
+        connectedClusterMembers = snapshot.connectedClusterVoters().stream()
+                .map(ServerState::name)
+                .toList();
         metaMembers = knownMembers.orElse(new TreeSet<>());
         metaMembers.removeAll(connectedClusterMembers);
         sharesMetaGroup = new MembershipView(cluster(), snapshot).sharesMetaGroup();
@@ -157,16 +158,18 @@ public final class PlanningContext {
     // The site that the plan is about
 
     public boolean hasSite() {
-        return site != null;
+        return failureScope != null;
     }
 
-    /** Returns the site that the plan is about. Call it only if {@link #hasSite}. */
-    public SiteName site() {
-        return Objects.requireNonNull(site);
+    /**
+     * Returns the site that the scenario concerns. It may encode a set of servers instead; see {@code FailureScope}.
+     */
+    public SiteName failureScope() {
+        return Objects.requireNonNull(failureScope);
     }
 
     public boolean isSite(@Nullable SiteName other) {
-        return site != null && site.equals(other);
+        return failureScope != null && failureScope.equals(other);
     }
 
     /** Returns whether a name belongs to the site. A stand-in does, because it has the name of a server there. */
@@ -219,7 +222,7 @@ public final class PlanningContext {
 
     public List<ServerName> declaredVoters(Site inSite) {
         return declaredVoters().stream()
-                .filter(server -> siteOf(server).equals(inSite.name().text()))
+                .filter(server -> failureScopeOf(server).equals(inSite.name().text()))
                 .toList();
     }
 
@@ -227,7 +230,7 @@ public final class PlanningContext {
      * Returns the failure scope of a server: its site, or the set of servers that the plan is about if it is one of
      * them. The result is empty for an undeclared server.
      */
-    public String siteOf(ServerName server) {
+    public String failureScopeOf(ServerName server) {
         return model(server).map(model -> String.valueOf(model.site())).orElse("");
     }
 
@@ -236,7 +239,7 @@ public final class PlanningContext {
      * contains it. Leader preferences and the spread of replicas refer to this site. The result is empty for an
      * undeclared server.
      */
-    public String homeSiteOf(ServerName server) {
+    public String declaredSiteOf(ServerName server) {
         return model(server).map(model -> String.valueOf(model.declaredSite())).orElse("");
     }
 
@@ -276,7 +279,10 @@ public final class PlanningContext {
 
     /** Returns the running servers of this cluster that match a filter. */
     public List<ServerName> findRunning(Predicate<ServerState> filter) {
-        return snapshot.members().stream().filter(filter).map(ServerState::name).toList();
+        return snapshot.ownClusterServers().stream()
+                .filter(filter)
+                .map(ServerState::name)
+                .toList();
     }
 
     /** Returns the reachable servers that can hold streams and are outside the site. */
@@ -312,7 +318,7 @@ public final class PlanningContext {
 
     /** Returns the survivors if all of them were evacuated, so that none accepts replicas, and otherwise no servers. */
     public List<ServerName> evacuatedSurvivors() {
-        return snapshot.evacuated(cluster()).containsAll(survivors) ? survivors : List.of();
+        return snapshot.drainedServers(cluster()).containsAll(survivors) ? survivors : List.of();
     }
 
     /**
@@ -335,7 +341,7 @@ public final class PlanningContext {
                 .toList();
         List<ServerName> withFreeStorage =
                 narrowIfPossible(candidates.stream().sorted().toList(), server -> !hasFullFileStorage(server));
-        return narrowIfPossible(withFreeStorage, server -> preferredSites.contains(homeSiteOf(server)));
+        return narrowIfPossible(withFreeStorage, server -> preferredSites.contains(declaredSiteOf(server)));
     }
 
     private boolean hasFullFileStorage(ServerName server) {
@@ -367,7 +373,7 @@ public final class PlanningContext {
 
     private boolean isRunningAsStandIn(ServerModel standIn) {
         ServerModel original = models.get(standIn.name());
-        return snapshot.members().stream()
+        return snapshot.ownClusterServers().stream()
                 .anyMatch(server ->
                         server.name().equals(standIn.name()) && standIn.isRunningAsStandIn(server.tags(), original));
     }
@@ -407,7 +413,7 @@ public final class PlanningContext {
      * group, the standalone server counts as the leader.
      */
     public @Nullable ServerName metaLeader() {
-        if (snapshot.ungrouped()) {
+        if (snapshot.hasNoMetaGroup()) {
             return reachableServers.isEmpty() ? null : reachableServers.firstKey();
         }
         return countVotes(reachableMembers()) >= snapshot.quorum()

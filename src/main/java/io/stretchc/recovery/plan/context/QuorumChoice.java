@@ -57,7 +57,7 @@ public record QuorumChoice(
                     %s outside the site `%s` do not answer, and they are a majority. If they are only cut off, they go on
                     without the servers that answer, and both sides would acknowledge messages.
 
-                    Start them, or run `stretchc status` where they are.""", unreachable, context.site()));
+                    Start them, or run `stretchc status` where they are.""", unreachable, context.failureScope()));
         }
         return new TechniqueSelector(context, context.version(), groupSize, reachableVotes).select();
     }
@@ -157,7 +157,7 @@ public record QuorumChoice(
          */
         private boolean hasSurvivorIn(@Nullable SiteName site) {
             return context.survivors().stream()
-                    .anyMatch(server -> context.siteOf(server).equals(String.valueOf(site)));
+                    .anyMatch(server -> context.failureScopeOf(server).equals(String.valueOf(site)));
         }
 
         private QuorumChoice tryStandIns() {

@@ -90,7 +90,7 @@ final class RejoinPreconditions {
         String remedy = "Bring that site back first; `stretchc status` says how.";
         if (purpose == Purpose.RETURN || purpose == Purpose.READMIT) {
             List<String> sites =
-                    standbys.stream().map(context::siteOf).distinct().toList();
+                    standbys.stream().map(context::failureScopeOf).distinct().toList();
             reason = Reason.TECHNIQUE;
             remedy = "Keep the lost servers stopped, and bring their site back under new names: "
                     + SuggestedCommands.plan("restore --site", sites) + ".";
@@ -108,7 +108,7 @@ final class RejoinPreconditions {
                 || readmission().needsAdmission()
                 || !readmission().stoppedMembers().isEmpty();
         List<ServerName> deadMembers = isRestore ? findDeadMembersOfSite() : List.of();
-        List<String> withoutQuorum = context.streamNames(StreamAssessment::hasLostQuorum);
+        List<String> withoutQuorum = context.streamNames(StreamAssessment::hasOnlyMinorityLeft);
         if (!context.hasMetaLeader() || !startsServers || (deadMembers.isEmpty() && withoutQuorum.isEmpty())) {
             return List.of();
         }
@@ -162,7 +162,7 @@ final class RejoinPreconditions {
 
                     %sIf the site was only away: %s. Do not stop a server that holds the only copy of something; see `stretchc
                     status`.""",
-                context.site(),
+                context.failureScope(),
                 verb,
                 originals,
                 stopAdvice,

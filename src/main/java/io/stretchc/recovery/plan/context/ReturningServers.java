@@ -75,7 +75,7 @@ public record ReturningServers(
     private static List<ServerSpec> votersOfSite(PlanningContext context) {
         List<ServerName> voters = context.declaredVotersInSite();
         return context.topology().sites().stream()
-                .filter(site -> site.name().equals(context.site()))
+                .filter(site -> site.name().equals(context.failureScope()))
                 .flatMap(site -> site.servers().stream())
                 .filter(spec -> voters.contains(spec.currentName()))
                 .toList();

@@ -42,7 +42,7 @@ public record SiteSpread(PlanningContext context) {
 
     /** Returns the declared site of a server, else the site that its tags name, else an empty string. */
     private String siteOf(ServerName server) {
-        String declared = context.homeSiteOf(server);
+        String declared = context.declaredSiteOf(server);
         if (!declared.isEmpty()) {
             return declared;
         }

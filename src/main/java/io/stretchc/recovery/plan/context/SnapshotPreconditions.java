@@ -48,7 +48,7 @@ final class SnapshotPreconditions {
         }
         List<SiteName> otherSites = context.topology().sites().stream()
                 .map(Site::name)
-                .filter(site -> !site.equals(context.site()))
+                .filter(site -> !site.equals(context.failureScope()))
                 .toList();
         return List.of(Refusal.of(Reason.UNKNOWN_SITE, """
                     The topology has no site, and no server, %s, and no group counts such a server.
@@ -58,7 +58,7 @@ final class SnapshotPreconditions {
 
     private List<ServerName> findUnknownNames() {
         if (context.declaredVotersInSite().isEmpty()) {
-            return FailureScope.decode(context.site()).stream()
+            return FailureScope.decode(context.failureScope()).stream()
                     .map(ServerName::new)
                     .toList();
         }
@@ -208,7 +208,7 @@ final class SnapshotPreconditions {
     }
 
     List<Refusal> checkServersReportedStreams() {
-        List<ServerName> partiallyObserved = context.snapshot().unheard();
+        List<ServerName> partiallyObserved = context.snapshot().partiallyObservedServers();
         if (partiallyObserved.isEmpty()) {
             return List.of();
         }

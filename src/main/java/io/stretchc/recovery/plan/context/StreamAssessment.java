@@ -123,7 +123,7 @@ public record StreamAssessment(
     }
 
     /** Returns whether some replicas are left, but too few to elect a leader. False if {@link #hasNoSurvivor}. */
-    public boolean hasLostQuorum() {
+    public boolean hasOnlyMinorityLeft() {
         return impact() == LossEntry.Impact.ONE_COPY_ALIVE || impact() == LossEntry.Impact.MINORITY_ALIVE;
     }
 
@@ -134,7 +134,7 @@ public record StreamAssessment(
 
     /** Returns whether a majority of the group has a replica and is reachable. */
     public boolean hasQuorum() {
-        return !hasNoSurvivor() && !hasLostQuorum();
+        return !hasNoSurvivor() && !hasOnlyMinorityLeft();
     }
 
     /** Returns whether the stream has more peers than replicas, which means that a move has not finished. */

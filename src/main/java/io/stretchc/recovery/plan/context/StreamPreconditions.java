@@ -107,7 +107,7 @@ final class StreamPreconditions {
                 .toList();
     }
 
-    List<Refusal> checkAllAreFullyReplicated() {
+    List<Refusal> checkNoneIsMovingOrPartlyReplicated() {
         String remedy = "Plan again when it is whole: `stretchc status --watch` shows it, and what is wrong.";
         var refusals = new ArrayList<Refusal>();
         for (StreamAssessment stream : context.streams()) {

@@ -21,7 +21,7 @@ public final class SuggestedCommands {
 
     /** Formats {@code stretchc plan} with its arguments and the site that the plan is about. */
     public static String planForSite(String arguments, PlanningContext context) {
-        return plan(arguments, List.of(context.site()));
+        return plan(arguments, List.of(context.failureScope()));
     }
 
     /** Returns the advice to fail over from the site before it is restored. */

@@ -30,7 +30,7 @@ public final class ClusterDiagnosis {
 
     ClusterDiagnosis(PlanningContext context) {
         this.context = context;
-        this.unmetPreconditions = PlanPreconditions.refusals(PlanPreconditions.Purpose.ANY, context);
+        this.unmetPreconditions = PlanPreconditions.refusals(PlanPreconditions.Purpose.DIAGNOSIS, context);
         this.missingPeers = new MissingPeers(context);
     }
 
@@ -41,7 +41,7 @@ public final class ClusterDiagnosis {
 
     /** Returns whether a server runs outside any cluster, while the topology declares one. */
     boolean isStandaloneServer() {
-        return context.snapshot().ungrouped()
+        return context.snapshot().hasNoMetaGroup()
                 && unmetPreconditions.stream().anyMatch(refusal -> refusal.reason() == Refusal.Reason.OTHER_CLUSTER);
     }
 
@@ -58,7 +58,7 @@ public final class ClusterDiagnosis {
 
     /** Returns the streams that still have replicas, but too few to elect a leader. */
     List<StreamId> streamsWithoutQuorum() {
-        return findStreams(StreamAssessment::hasLostQuorum);
+        return findStreams(StreamAssessment::hasOnlyMinorityLeft);
     }
 
     private List<StreamId> findStreams(Predicate<StreamAssessment> condition) {
@@ -108,7 +108,7 @@ public final class ClusterDiagnosis {
     boolean lacksMetaLeader() {
         return !hasMetaLeader()
                 && context.cluster().hasMetaGroup()
-                && !context.snapshot().ungrouped();
+                && !context.snapshot().hasNoMetaGroup();
     }
 
     /** Returns the declared servers that a recovery has removed; none if they seem to be renamed instead. */
@@ -149,7 +149,7 @@ public final class ClusterDiagnosis {
     }
 
     List<ServerName> drainedServers() {
-        return context.snapshot().evacuated(context.cluster());
+        return context.snapshot().drainedServers(context.cluster());
     }
 
     /**

@@ -34,7 +34,7 @@ final class MissingPeers {
 
     MissingPeers(PlanningContext context) {
         this.context = context;
-        this.reportedSettings = context.snapshot().members().stream()
+        this.reportedSettings = context.snapshot().ownClusterServers().stream()
                 .flatMap(server -> Stream.ofNullable(server.now().settings()))
                 .toList();
         Set<ServerName> standIns = context.runningStandIns();

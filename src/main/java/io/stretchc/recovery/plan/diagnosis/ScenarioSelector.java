@@ -101,7 +101,7 @@ public final class ScenarioSelector {
         this.input = input;
         this.planner = planner;
         this.changePlanner = changePlanner;
-        this.context = new PlanningContext(input.asItRuns(), null);
+        this.context = new PlanningContext(input.withRunningReplacements(), null);
         this.diagnosis = new ClusterDiagnosis(context);
     }
 
@@ -142,7 +142,7 @@ public final class ScenarioSelector {
                 new Row(
                         DecisionRule.SERVERS_REMOVED,
                         () -> !diagnosis.removedServers().isEmpty(),
-                        () -> Optional.of(bringBack(diagnosis.removedServers()))),
+                        () -> Optional.of(proposeRestoreOrReadmit(diagnosis.removedServers()))),
                 new Row(
                         DecisionRule.TEMPORARY_FAILOVER,
                         diagnosis::isTemporaryFailoverActive,
@@ -293,8 +293,8 @@ public final class ScenarioSelector {
         var lost = new TreeSet<>(diagnosis.unreachablePeers());
         for (SiteName site : diagnosis.unreachableSites()) {
             // Declared servers that never joined are not lost.
-            lost.retainAll(
-                    ServerModel.names(input.joined(site).topology().backbone().voters()));
+            lost.retainAll(ServerModel.names(
+                    input.withoutUnjoinedServers(site).topology().backbone().voters()));
         }
         lost.addAll(context.runningStandIns()); // these names were declared lost before
         if (!context.sharesMetaGroup()) {
@@ -348,7 +348,7 @@ public final class ScenarioSelector {
     }
 
     /** Prefers to rebuild a site under new names, because a removed name is hard to readmit. */
-    private Recommendation bringBack(List<ServerName> removed) {
+    private Recommendation proposeRestoreOrReadmit(List<ServerName> removed) {
         String reason = Messages.format("""
                 %s [was|were] given up. The others go on without [it|them]. This plan is for the moment when the
                 machines are there again. Do not start their old servers before: an old disk may have the last copy of a
@@ -356,7 +356,7 @@ public final class ScenarioSelector {
         List<SiteName> removedSites = diagnosis.sitesCoveredBy(removed);
         var candidates = new ArrayList<Scenario>();
         for (SiteName site : removed.stream()
-                .map(context::siteOf)
+                .map(context::failureScopeOf)
                 .distinct()
                 .map(SiteName::new)
                 .toList()) {
@@ -374,13 +374,13 @@ public final class ScenarioSelector {
     private Optional<Recommendation> tryFailback(List<ServerName> servers) {
         Optional<Recommendation> recovery =
                 diagnosis.streamsWithoutQuorum().isEmpty() ? Optional.empty() : tryFinishingRecovery(servers);
-        return recovery.or(() -> onlyIfPlanned(bringBack(servers)));
+        return recovery.or(() -> onlyIfPlanned(proposeRestoreOrReadmit(servers)));
     }
 
     /** The site that was away is one of those in which no arbiter runs. */
     private Optional<Recommendation> tryEndingTemporaryFailover() {
         List<String> arbiterSites =
-                context.runningArbiters().stream().map(context::siteOf).toList();
+                context.runningArbiters().stream().map(context::failureScopeOf).toList();
         List<Scenario> candidates = input.topology().source().sites().stream()
                 .map(Site::name)
                 .filter(site -> !arbiterSites.contains(site.text()))
@@ -458,7 +458,7 @@ public final class ScenarioSelector {
     private PlanResult plan(Scenario scenario) {
         PlanResult result = results.get(scenario);
         if (result == null) {
-            result = planner.apply(input.about(scenario.site()), scenario);
+            result = planner.apply(input.withFailureScope(scenario.site()), scenario);
             results.put(scenario, result);
             attempts.add(new Decision.Attempt(String.join(" ", scenario.words()), result));
         }
@@ -478,7 +478,7 @@ public final class ScenarioSelector {
         List<String> sites =
                 diagnosis.sitesCoveredBy(servers).stream().map(SiteName::text).toList();
         Stream<String> others = servers.stream()
-                .filter(server -> !sites.contains(context.siteOf(server)))
+                .filter(server -> !sites.contains(context.failureScopeOf(server)))
                 .map(ServerName::text);
         return FailureScope.encode(Stream.concat(sites.stream(), others).toList());
     }

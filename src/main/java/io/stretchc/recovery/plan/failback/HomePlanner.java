@@ -278,14 +278,14 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                 placements.findPlacement(stream.state()).map(Placement::preferredSite);
         return leader != null
                 && preferredSite.isPresent()
-                && !context.homeSiteOf(leader).equals(preferredSite.get().text());
+                && !context.declaredSiteOf(leader).equals(preferredSite.get().text());
     }
 
     /** Resumes mirrors and sourcing streams that receive nothing although their origin has a leader. */
     private void resumeStalledCopies() {
         var copyingStreamsByOrigin = new LinkedHashMap<StreamId, List<String>>();
         for (StreamAssessment stream : selectedStreams) {
-            List<StreamState> lostOrigins = context.snapshot().unheard(stream.state());
+            List<StreamState> lostOrigins = context.snapshot().disconnectedOrigins(stream.state());
             if (stream.state().members().size() != 1) {
                 lostOrigins.forEach(origin -> copyingStreamsByOrigin
                         .computeIfAbsent(StreamId.of(origin), id -> new ArrayList<>())

@@ -47,7 +47,7 @@ public final class RestorePlanner extends StreamFailbackPlanner {
         if (returningServers.isSiteIntact(context)) {
             return new PlanResult.NothingToDo(Messages.format("""
                     All servers of the site `%s` answer and are members of the meta group under their old names: the site was not
-                    given up.""", context.site()));
+                    given up.""", context.failureScope()));
         }
         List<ServerName> mustBeDown = Lists.without(returningServers.formerNames(), returningServers.standIns());
         steps.cluster().addPreflightCheck(context.filterReachable(finalHosts()), mustBeDown);
@@ -61,7 +61,7 @@ public final class RestorePlanner extends StreamFailbackPlanner {
         }
         String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
                 + ": the site joins under new names, and no quorum needs to be forced.";
-        String nothingToDoReason = "The servers of the site " + Messages.quote(context.site())
+        String nothingToDoReason = "The servers of the site " + Messages.quote(context.failureScope())
                 + " are current members under new names, streams and leaders are at home, and nothing is left"
                 + " of the reserves that stood in for them.";
         return finishFailback(

@@ -82,7 +82,7 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         String strategy =
                 "No server was removed: those that come back are still members. Reserves that took their place leave,"
                         + " if there are any.";
-        String nothingToDoReason = "Every server of the site " + Messages.quote(context.site())
+        String nothingToDoReason = "Every server of the site " + Messages.quote(context.failureScope())
                 + " is a current member, all streams are whole, and no reserve that bridged its absence is left.";
         return finishWithLeadersAndVerification(LeaderScope.ALL, strategy, nothingToDoReason);
     }

@@ -213,7 +213,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         } else {
             moves.moveToGoal(stream, goal);
         }
-        if (stream.isBehind() && !steps.projected().hasNewPeers(stream)) {
+        if (stream.isBehind() && !steps.projected().hasPeerChanges(stream)) {
             steps.streams()
                     .awaitReplication(stream)
                     .addWithReason("A replica is missing or behind. A server of its placement that joins takes the"
@@ -234,7 +234,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     protected final Stream<StreamAssessment> unmovedStreamsOn(ServerName server) {
         return context.streams(stream -> !stream.hasNoSurvivor()
                 && stream.peers().contains(server)
-                && !steps.projected().hasNewPeers(stream));
+                && !steps.projected().hasPeerChanges(stream));
     }
 
     /** Warns that the old stores of these servers may hold the last acknowledged messages. */

@@ -48,7 +48,7 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
                 .addSiteLossChecks("stopped, or cut off from clients and from the other site until they come back");
         restoreMetaQuorum("It lasts five minutes.");
         steps.cluster()
-                .verify(context.site())
+                .verify(context.failureScope())
                 .addWithReason("The invariants must hold in a cluster that goes on without the site for a while.");
 
         context.streams(StreamAssessment::isDegraded)
@@ -72,7 +72,7 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
             findings.addWarning(
                     "The servers that this plan starts keep running until the site is back. They are members now;"
                             + " `stretchc plan --away "
-                            + ShellWord.quote(context.site().text()) + "` removes them.");
+                            + ShellWord.quote(context.failureScope().text()) + "` removes them.");
         }
     }
 }

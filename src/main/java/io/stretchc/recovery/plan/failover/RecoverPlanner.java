@@ -98,7 +98,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     protected PlanResult buildSteps() {
         if (isAlreadyRecovered()) {
             return new PlanResult.NothingToDo(Messages.format("""
-                    The meta group has a leader, and neither it nor any stream counts a server of the site `%s`.""", context.site()));
+                    The meta group has a leader, and neither it nor any stream counts a server of the site `%s`.""", context.failureScope()));
         }
         steps.cluster().addSiteLossChecks("gone for good, or cut off for good");
         copyLastReplicas();
@@ -111,7 +111,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
         moveLeaders();
         steps.cluster()
-                .verify(context.site())
+                .verify(context.failureScope())
                 .addWithReason("The invariants must hold in a cluster that goes on without the site.");
         addWarnings();
         return finish(quorumChoice.strategy());
@@ -154,7 +154,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private void copyLastReplicas() {
         var servers = new TreeSet<ServerName>();
         for (StreamAssessment stream : context.streams()) {
-            if (stream.hasLostQuorum()) {
+            if (stream.hasOnlyMinorityLeft()) {
                 servers.addAll(stream.holders());
             }
             stream.orphanedReplica().ifPresent(replica -> servers.add(replica.server()));
@@ -206,7 +206,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                                 "It was being moved before the loss. With the stand-ins that goes on, and may end on"
                                         + " them. Its consumers may then begin anew, and deliver messages twice."));
         awaitStreams(
-                context.streams(stream -> !stream.isMoving() && stream.hasLostQuorum()),
+                context.streams(stream -> !stream.isMoving() && stream.hasOnlyMinorityLeft()),
                 "With the stand-ins it elects a leader by itself. Its sequence is compared: a healthy answer alone"
                         + " proves nothing, since empty members answer as well.");
         awaitStreams(
@@ -219,7 +219,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private void moveStreams() {
         decisions.moves().forEach((stream, tags) -> {
             StepDraft move = steps.streams().move(stream, tags);
-            if (stream.hasLostQuorum()) {
+            if (stream.hasOnlyMinorityLeft()) {
                 move = move.irreversible(); // It discards what only the lost majority had.
             }
             move.addWithReason(explainMove(stream));
@@ -247,7 +247,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                         + " not answered."
                 : " Up to nats-server 2.14, streams move before dead members are removed: the other order blocked"
                         + " streams for good.";
-        if (stream.hasLostQuorum()) {
+        if (stream.hasOnlyMinorityLeft()) {
             return "It has " + stream.holders().size() + " of " + stream.groupSize() + " copies left and no leader."
                     + orderRemark;
         }
@@ -259,7 +259,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     /** The empty new peers of a moving stream do not vote until its lost peers have left it (2.12.15). */
     private void unblockInterruptedMoves() {
-        context.streams(stream -> stream.isMoving() && !stream.hasLostQuorum() && stream.leader() == null)
+        context.streams(stream -> stream.isMoving() && !stream.hasOnlyMinorityLeft() && stream.leader() == null)
                 .filter(RecoverPlanner::hasIncompleteReplica)
                 .forEach(stream -> moves.replacePeers(
                         stream,
@@ -297,7 +297,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private void awaitRefills() {
-        for (StreamAssessment stream : decisions.refills()) {
+        for (StreamAssessment stream : decisions.streamsRepairedInPlace()) {
             awaitWithoutLostPeers(
                     stream,
                     "Its own placement has enough servers: because of the removals, the meta leader refills it.");
@@ -352,7 +352,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 + " leaves the cluster and holds a copy of this stream. First, the other servers must have all its"
                 + " messages.";
         context.streams(stream -> stream.holders().contains(arbiter))
-                .filter(stream -> !stream.isDegraded() || decisions.refills().contains(stream))
+                .filter(stream -> !stream.isDegraded()
+                        || decisions.streamsRepairedInPlace().contains(stream))
                 .forEach(stream -> awaitWithoutLostPeers(stream, reason));
     }
 
@@ -386,7 +387,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                     + " server. If there are any that this loss report does not name, it stops. Then make a new plan,"
                     + " which continues from there.");
         }
-        for (String unusableBackup : context.input().unused()) {
+        for (String unusableBackup : context.input().unusableBackupReasons()) {
             findings.warn("A backup cannot be used, so what only it contains does not come back: %s", unusableBackup);
         }
         List<String> singleReplicaStreams = context.streams(

@@ -86,7 +86,7 @@ final class StreamRecoveryDecisions {
     private final PlanFindings findings;
     private final RecoveryOrder order;
     private final Map<StreamAssessment, List<String>> moves = new LinkedHashMap<>();
-    private final Set<StreamAssessment> refills = new LinkedHashSet<>();
+    private final Set<StreamAssessment> streamsRepairedInPlace = new LinkedHashSet<>();
     private final List<ScaleDown> scaleDowns = new ArrayList<>();
     private final List<Recreation> recreations = new ArrayList<>();
 
@@ -104,8 +104,8 @@ final class StreamRecoveryDecisions {
     }
 
     /** Returns the streams that keep their placement, in which the meta leader replaces their removed peers. */
-    Set<StreamAssessment> refills() {
-        return Collections.unmodifiableSet(refills);
+    Set<StreamAssessment> streamsRepairedInPlace() {
+        return Collections.unmodifiableSet(streamsRepairedInPlace);
     }
 
     List<ScaleDown> scaleDowns() {
@@ -118,7 +118,8 @@ final class StreamRecoveryDecisions {
 
     /** Makes all decisions. Streams that lost their quorum come first, so that their steps come first. */
     void decide() {
-        context.streams(stream -> stream.isDegraded() && stream.hasLostQuorum()).forEach(this::decideWithoutQuorum);
+        context.streams(stream -> stream.isDegraded() && stream.hasOnlyMinorityLeft())
+                .forEach(this::decideWithoutQuorum);
         for (StreamAssessment stream : context.streams()) {
             boolean affected = stream.isDegraded() || stream.isMovingToUnfillablePlacement(context);
             if (affected && stream.hasNoSurvivor()) {
@@ -174,7 +175,7 @@ final class StreamRecoveryDecisions {
         Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
         List<ServerName> unreachablePeers = context.unreachableOutsideSite(stream.peers());
         if (fitsOwnPlacement(stream) && unreachablePeers.isEmpty()) {
-            refills.add(stream);
+            streamsRepairedInPlace.add(stream);
         } else if (fitsOwnPlacement(stream)) {
             findings.warn(
                     "The %s accepts writes, but will not be whole before %s [answers|answer].",

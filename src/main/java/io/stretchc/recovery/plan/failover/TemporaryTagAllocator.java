@@ -60,11 +60,11 @@ final class TemporaryTagAllocator {
             List<ServerName> deadPeers) {
         var spread = new SiteSpread(context);
         List<Placement> fallbacks = hosts.fallbacksOf(placement);
-        String siteOfDeadPeer = context.siteOf(deadPeers.get(0));
+        String siteOfDeadPeer = context.failureScopeOf(deadPeers.get(0));
         Comparator<ServerName> bestFirst = Comparator.comparing(
                         (ServerName server) -> spread.maxPerSite(Lists.concat(stayingPeers, List.of(server))))
                 .thenComparing(server -> indexOfFallback(server, fallbacks))
-                .thenComparing(server -> !context.siteOf(server).equals(siteOfDeadPeer))
+                .thenComparing(server -> !context.failureScopeOf(server).equals(siteOfDeadPeer))
                 .thenComparing(server -> replicaCounts.getOrDefault(server, 0))
                 .thenComparing(Comparator.naturalOrder());
         return candidates(List.of(), stayingPeers, deadPeers).stream()
@@ -77,7 +77,9 @@ final class TemporaryTagAllocator {
         List<String> missing = TagLists.missing(hosts.tagsOf(server), wantedTags);
         return !missing.isEmpty()
                 && missing.stream().allMatch(context::isAssignableTag)
-                && context.model(server).filter(model -> !model.doubtful()).isPresent();
+                && context.model(server)
+                        .filter(model -> !model.hasSchemaErrors())
+                        .isPresent();
     }
 
     /** Returns the index of the first fallback that a server matches, or -1. */

@@ -69,10 +69,11 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         int groupSize = context.countVotes(context.metaMembers());
         int remainingVotes = context.countVotes(Lists.without(context.metaMembers(), drainedServers));
         int needed = Technique.ARBITER.serversNeeded(context.version(), groupSize, remainingVotes);
-        List<String> drainedSites = drainedServers.stream().map(context::siteOf).toList();
+        List<String> drainedSites =
+                drainedServers.stream().map(context::failureScopeOf).toList();
         context.cluster().standbys(Role.ARBITER).stream()
-                .filter(arbiter ->
-                        !drainedSites.contains(context.siteOf(arbiter.name())) && !context.isReachable(arbiter.name()))
+                .filter(arbiter -> !drainedSites.contains(context.failureScopeOf(arbiter.name()))
+                        && !context.isReachable(arbiter.name()))
                 .limit(needed)
                 .forEach(arbiters::add);
         if (arbiters.size() < needed) {

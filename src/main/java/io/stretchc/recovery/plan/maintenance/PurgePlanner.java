@@ -82,7 +82,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (stream.hasNoSurvivor()) {
             streamsWithoutSurvivor.add(stream.name());
             findings.addLoss(LossReport.forPermanentLoss(stream));
-        } else if (stream.hasLostQuorum() || stream.leader() == null) {
+        } else if (stream.hasOnlyMinorityLeft() || stream.leader() == null) {
             refuseForStream(stream, Reason.UNFINISHED, """
                     and has no majority without it.
 

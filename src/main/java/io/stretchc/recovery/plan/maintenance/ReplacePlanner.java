@@ -114,7 +114,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     Start it once more if its store is left; or delete these streams, and restore them from a backup
                     when it is replaced.""", withoutSurvivor, lostServer);
         }
-        List<String> withoutQuorum = affectedStreamNames(StreamAssessment::hasLostQuorum);
+        List<String> withoutQuorum = affectedStreamNames(StreamAssessment::hasOnlyMinorityLeft);
         if (!withoutQuorum.isEmpty()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
                     The majority of %s does not answer.
@@ -204,10 +204,15 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     ? Messages.quote(successor) + " cannot take a replica of it"
                     : "with " + Messages.quote(successor) + " its replicas could end up in fewer sites";
             findings.refuse(
-                    Reason.NOWHERE_TO_GO, """
+                    Reason.NOWHERE_TO_GO,
+                    """
                     The %s is placed at %s, and %s.
 
-                    Name a server of the site `%s` with `--by`, or let the server be replaced under a new name.""", stream.label(), stream.tags(), problem, context.siteOf(lostServer));
+                    Name a server of the site `%s` with `--by`, or let the server be replaced under a new name.""",
+                    stream.label(),
+                    stream.tags(),
+                    problem,
+                    context.failureScopeOf(lostServer));
         }
     }
 

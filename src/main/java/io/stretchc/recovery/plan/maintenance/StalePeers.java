@@ -73,14 +73,14 @@ public final class StalePeers {
                         && findRunningServer(toPeer(member)).isEmpty())
                 .toList();
         Set<String> deadPeerIds = deadMembers.stream().map(Member::peer).collect(Collectors.toSet());
-        boolean blocksQuorum = context.streams(StreamAssessment::hasLostQuorum)
+        boolean blocksQuorum = context.streams(StreamAssessment::hasOnlyMinorityLeft)
                 .flatMap(stream -> stream.state().members().stream())
                 .anyMatch(member -> deadPeerIds.contains(member.peer()));
         return blocksQuorum ? deadMembers.stream().map(Member::label).toList() : List.of();
     }
 
     Optional<ServerState> findRunningServer(Peer peer) {
-        return context.snapshot().members().stream()
+        return context.snapshot().ownClusterServers().stream()
                 .filter(server -> server.peer().equals(peer.id()))
                 .findFirst();
     }

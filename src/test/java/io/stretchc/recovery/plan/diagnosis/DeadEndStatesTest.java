@@ -46,11 +46,11 @@ final class DeadEndStatesTest {
     /** Returns the ids of the steps of a plan, which must be safe. */
     private static List<String> planAndProve(ResolvedTopology topology, ClusterSnapshot snapshot, Scenario scenario) {
         var input = new PlanInput(topology, new Plan.Source("t.yaml", "sha256:t"), snapshot, "sha256:s", null);
-        PlanResult result = Planner.plan(input.about(scenario.site()), scenario);
+        PlanResult result = Planner.plan(input.withFailureScope(scenario.site()), scenario);
         assertThat(result).isInstanceOf(PlanResult.Planned.class);
         Plan plan = ((PlanResult.Planned) result).plan();
-        ResolvedTopology about = input.about(plan.scenario().site())
-                .joined(plan.scenario().site())
+        ResolvedTopology about = input.withFailureScope(plan.scenario().site())
+                .withoutUnjoinedServers(plan.scenario().site())
                 .topology();
         assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(snapshot, about), plan)
                         .violations())
@@ -114,7 +114,7 @@ final class DeadEndStatesTest {
         var away = new Scenario.Return(new SiteName("old_1,us_1"));
         var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
 
-        assertThat(LostSite.refused(Planner.plan(input.about(away.site()), away)))
+        assertThat(LostSite.refused(Planner.plan(input.withFailureScope(away.site()), away)))
                 .singleElement()
                 .satisfies(r -> assertThat(r.problem()).startsWith("`old_1` is a member that the topology no longer"));
     }

@@ -118,7 +118,7 @@ class RecommendationConvergenceTest {
         World start = Worlds.world(
                 world.uniquePrefix(),
                 world.nodes(),
-                world.reserves(),
+                world.standbys(),
                 meta,
                 world.streams(),
                 world.cuts(),
@@ -280,7 +280,7 @@ class RecommendationConvergenceTest {
         return Worlds.world(
                 world.uniquePrefix(),
                 byName,
-                world.reserves(),
+                world.standbys(),
                 world.meta(),
                 world.streams(),
                 world.cuts(),

@@ -78,7 +78,8 @@ class FailbackPlanTest {
     void returnStartsRemainingServersIfOneAlreadyRuns() {
         var lost = io.stretchc.cluster.status.World.healthy().killed("us_1");
         var away = new Scenario.Return(new SiteName("us_1,us_3"));
-        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, lost.snapshot(), "sha256:s", null).about(away.site());
+        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, lost.snapshot(), "sha256:s", null)
+                .withFailureScope(away.site());
 
         Plan back = LostSite.planned(Planner.plan(input, away));
 

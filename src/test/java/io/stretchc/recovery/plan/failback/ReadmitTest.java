@@ -242,7 +242,7 @@ class ReadmitTest {
         return io.stretchc.recovery.simulate.Worlds.world(
                 world.uniquePrefix(),
                 world.nodes(),
-                world.reserves(),
+                world.standbys(),
                 world.meta(),
                 streams,
                 world.cuts(),

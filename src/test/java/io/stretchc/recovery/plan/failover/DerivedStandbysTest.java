@@ -44,7 +44,7 @@ class DerivedStandbysTest {
         World world = running(version).killed("n1", "n2", "n3").leaderless();
         var input = new PlanInput(TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:0", null);
 
-        Plan plan = LostSite.planned(Planner.plan(input.about(site), new Scenario.Recover(site)));
+        Plan plan = LostSite.planned(Planner.plan(input.withFailureScope(site), new Scenario.Recover(site)));
 
         assertThat(plan.steps().stream()
                         .flatMap(step -> Stream.ofNullable(step.action().startedServer())))

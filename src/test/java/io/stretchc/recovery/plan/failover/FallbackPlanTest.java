@@ -109,7 +109,7 @@ class FallbackPlanTest {
         return Worlds.world(
                 world.uniquePrefix(),
                 nodes,
-                world.reserves(),
+                world.standbys(),
                 new io.stretchc.recovery.simulate.Meta(
                         peers,
                         peers.size(),
@@ -368,7 +368,7 @@ class FallbackPlanTest {
         var late = Worlds.world(
                 back.uniquePrefix(),
                 back.nodes(),
-                back.reserves(),
+                back.standbys(),
                 back.meta(),
                 streams,
                 back.cuts(),

@@ -330,7 +330,8 @@ class FallbackPropertyTest {
 
         private static long live(StreamGroup s, World at) {
             return s.peers().entrySet().stream()
-                    .filter(e -> at.here().contains(e.getKey()) && e.getValue().lastSequence() == 7)
+                    .filter(e -> at.reachableServers().contains(e.getKey())
+                            && e.getValue().lastSequence() == 7)
                     .count();
         }
 

@@ -110,7 +110,8 @@ class UpgradePlanTest {
 
         assertThat(direct.steps().stream().map(Step::action).filter(UpgradeServer.class::isInstance))
                 .hasSize(6)
-                .allSatisfy(a -> assertThat(((UpgradeServer) a).guarded()).isTrue());
+                .allSatisfy(
+                        a -> assertThat(((UpgradeServer) a).usesFeatureFlag()).isTrue());
         assertThat(direct.warnings())
                 .anySatisfy(w -> assertThat(w).contains("`stretchc plan converge --restart topology.yaml`"));
         assertThat(Simulator.prove(start, direct).violations()).isEmpty();
