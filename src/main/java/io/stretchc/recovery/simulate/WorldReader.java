@@ -191,10 +191,14 @@ final class WorldReader {
         }
     }
 
-    /** Guesses the peers of a stream without a reachable replica: unreachable servers, those with its tags first. */
+    /**
+     * Guesses the peers of a stream without a reachable replica: unreachable servers, those with its tags first.
+     * Arbiters and stand-ins never host a stream.
+     */
     private SortedMap<ServerName, StreamGroup.Replica> guessPeers(List<String> tags, int replicas) {
         var peers = new TreeMap<ServerName, StreamGroup.Replica>();
         unreachablePeers.stream()
+                .filter(node -> !node.role().votesOnly())
                 .sorted(Comparator.comparing(n -> !n.tags().containsAll(tags)))
                 .limit(replicas)
                 .forEach(n -> peers.put(n.name(), StreamGroup.Replica.UNKNOWN));
