@@ -27,7 +27,8 @@
     <its.forks>2</its.forks>
     <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads. -->
     <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
-    <!-- JaCoCo sets it to its agent. -->
+    <!-- Measuring coverage slows the unit tests down, so only -Pall does it. JaCoCo then sets argLine to its agent. -->
+    <jacoco.skip>true</jacoco.skip>
     <argLine/>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -436,12 +437,12 @@
 
   <profiles>
     <profile>
-      <!-- Every case of the exhaustive unit tests, and the integration tests that repeat on further releases what others
-           show: half an hour -->
+      <!-- Adds the tests that are tagged exhaustive or long, and measures coverage. -->
       <id>all</id>
       <properties>
         <tests.excluded></tests.excluded>
         <its.excluded></its.excluded>
+        <jacoco.skip>false</jacoco.skip>
       </properties>
       <build>
         <plugins>
@@ -519,7 +520,7 @@
                 <param>*.Small*</param>
                 <param>*.ElectionsTest</param>
                 <param>*.WeakenedConditionsTest</param>
-                <param>*.DuePlanTest</param>
+                <param>*.ScenarioSelectorTest</param>
                 <param>*.FallbackPropertyTest</param>
                 <param>*.OddSnapshotsTest</param>
               </excludedTestClasses>
