@@ -3,6 +3,7 @@ package io.stretchc;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -22,6 +23,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.json.Mappers;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
@@ -101,6 +103,14 @@ class ArchitectureTest {
             "lab.render",
             "render");
 
+    /** Templates look the entries of their maps up by name, so the order of these has no effect. */
+    private static final String TEMPLATE_VARIABLE_BUILDERS = ".*\\.(AccountsView|Scaffold)";
+
+    private static final DescribedPredicate<JavaAccess<?>> MAP_OF_SEVERAL_ENTRIES = describe(
+            "Map.of with more than one entry",
+            access -> access.getTarget()
+                    .getFullName()
+                    .startsWith("java.util.Map.of(java.lang.Object, java.lang.Object, "));
     private static final String ARCHITECTURE_PAGE = readArchitecturePage();
 
     /** The arrows of the diagram in {@code architecture.md}: the modules that each module uses directly. */
@@ -240,7 +250,7 @@ class ArchitectureTest {
         DescribedPredicate<JavaClass> shell = describe(
                 "a package of this program outside the core",
                 c -> c.getPackageName().startsWith(ROOT + ".")
-                        && CORE.stream().noneMatch(p -> c.getPackageName().equals(ROOT + "." + p)));
+                        && !resideInAnyPackage(core()).test(c));
 
         noClasses()
                 .that()
@@ -277,6 +287,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(core())
+                .and()
+                .doNotBelongToAnyOf(Mappers.class) /* It registers a serializer for Path. */
                 .should()
                 .dependOnClassesThat(impure)
                 .check(CLASSES);
@@ -444,12 +456,13 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** NATS connections have timeouts of their own, and a drill measures real processes. */
+    /** NATS connections have timeouts of their own, and drills and the process runner measure real processes. */
     @Test
     void onlyCommandLineConnectionsAndDrillsReadTheClock() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(in("cli"), in("nats"), in("lab.nats"), in("application.drill"))
+                .resideOutsideOfPackages(
+                        in("cli"), in("nats"), in("lab.nats"), in("platform.process"), in("application.drill"))
                 .should()
                 .accessTargetWhere(access(
                         "a clock",
@@ -491,25 +504,27 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(in("compiler.resolve"), in("compiler.compile"), in("render"))
+                .and()
+                .haveNameNotMatching(TEMPLATE_VARIABLE_BUILDERS)
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(HashMap.class, HashSet.class)
                 .orShould()
                 .accessTargetWhere(access(
-                        "a collection whose order differs from run to run",
-                        List.of(
-                                "java.util.Set.of",
-                                "java.util.Set.copyOf",
-                                "java.util.Map.of",
-                                "java.util.Map.copyOf",
-                                "java.util.Map.ofEntries",
-                                "java.util.stream.Collectors.toSet",
-                                "java.util.stream.Collectors.toUnmodifiableSet",
-                                "java.util.stream.Collectors.toMap",
-                                "java.util.stream.Collectors.toUnmodifiableMap",
-                                "java.util.stream.Collectors.groupingBy(java.util.function.Function)",
-                                "java.util.stream.Collectors.groupingBy(java.util.function.Function,"
-                                        + " java.util.stream.Collector)")))
+                                "a collection whose order differs from run to run",
+                                List.of(
+                                        "java.util.Set.of",
+                                        "java.util.Set.copyOf",
+                                        "java.util.Map.copyOf",
+                                        "java.util.Map.ofEntries",
+                                        "java.util.stream.Collectors.toSet",
+                                        "java.util.stream.Collectors.toUnmodifiableSet",
+                                        "java.util.stream.Collectors.toMap",
+                                        "java.util.stream.Collectors.toUnmodifiableMap",
+                                        "java.util.stream.Collectors.groupingBy(java.util.function.Function)",
+                                        "java.util.stream.Collectors.groupingBy(java.util.function.Function,"
+                                                + " java.util.stream.Collector)"))
+                        .or(MAP_OF_SEVERAL_ENTRIES))
                 .check(CLASSES);
     }
 

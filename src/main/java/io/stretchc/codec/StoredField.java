@@ -40,6 +40,14 @@ public record StoredField(
         }
     };
 
+    private static final ClassValue<Boolean> IS_NAME = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type.isRecord()
+                    && Arrays.stream(type.getRecordComponents())
+                            .anyMatch(component -> component.getAccessor().isAnnotationPresent(JsonValue.class));
+        }
+    };
     /** Returns the fields of a record class, in the order of its components. */
     public static List<StoredField> allOf(Class<?> record) {
         return FIELDS_BY_RECORD.get(record);
@@ -52,9 +60,7 @@ public record StoredField(
 
     /** Returns whether the type is a record that only wraps a string, such as a server name. */
     public static boolean isName(Class<?> type) {
-        return type.isRecord()
-                && Arrays.stream(type.getRecordComponents())
-                        .anyMatch(component -> component.getAccessor().isAnnotationPresent(JsonValue.class));
+        return IS_NAME.get(type);
     }
 
     private static StoredField of(RecordComponent component) {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Cluster-wide settings are taken from the first server.
  */
 public final class TopologyImporter {
-    private static final ServerVersion DEFAULT_VERSION = new ServerVersion(2, 12, 15);
+    private static final ServerVersion DEFAULT_VERSION =
+            ServerVersion.parse("2.12.15").orElseThrow();
     private static final String ACCOUNTS_FILE = "accounts.conf";
     private static final String DEFAULT_OPERATOR_FILE = "operator.conf";
     private static final String HEADER_COMMENT = "# head";

@@ -13,6 +13,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ public final class JsonSurvival {
 
     private static LostServersJson toLostServers(@Nullable LossCase loss) {
         return loss == null
-                ? new LostServersJson(List.of(), Set.of())
+                ? new LostServersJson(List.of(), Collections.emptySortedSet())
                 : new LostServersJson(loss.sites(), loss.servers());
     }
 

@@ -7,7 +7,6 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import java.util.ArrayList;
 
 /**
@@ -78,7 +77,7 @@ public final class PlanTimeEstimate {
 
     private static long estimateReplicatedBytes(Plan plan) {
         return plan.steps().stream()
-                .filter(step -> step.action() instanceof AwaitStream)
+                .filter(step -> step.action().awaitsReplication())
                 .mapToLong(step -> ReplicationTimeout.estimateStreamSize(step.within()))
                 .sum();
     }

@@ -14,7 +14,7 @@ import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +91,7 @@ final class ServerOutcomes {
     private final @Nullable ResolvedTopology topology;
     private final Set<ServerName> metaPeers = new TreeSet<>();
     private final Map<ServerName, Role> rolesOfStoppedServers = new TreeMap<>();
-    private final Map<ServerKey, ServerOutcome> outcomes = new HashMap<>();
+    private final Map<ServerKey, ServerOutcome> outcomes = new LinkedHashMap<>();
 
     private ServerOutcomes(PlanView view) {
         plan = view.plan();

@@ -5,7 +5,7 @@ import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -105,7 +105,7 @@ public record TextPlan(Screen screen, TextLines text) {
         if (detail == StepDetail.FULL) {
             addParagraph("  ", "  ", PlanDescriptions.CONTEXTS_NOTE);
         }
-        var firstNumberByKey = new HashMap<Object, Integer>();
+        var firstNumberByKey = new LinkedHashMap<Object, Integer>();
         for (StepGroup group : StepGroup.groupAll(view.plan())) {
             if (view.plan().isPointOfNoReturn(group.steps().get(0))) {
                 text.add("  ---- point of no return: what follows cannot be undone ----\n");

@@ -8,11 +8,10 @@ import io.stretchc.nats.ContextStore;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.ConfigureServer;
-import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,12 +41,13 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
 
     /** The Helm values have the topology's tags, so they cannot stand for a configuration with temporary tags. */
     private boolean installsCompiledFileUnchanged(Action action) {
-        if (action instanceof ConfigureServer configure) {
-            return cluster.all()
-                    .anyMatch(server -> server.name().equals(configure.server())
-                            && Tag.areEquivalent(configure.tags(), server.tags()));
+        Optional<List<String>> tags = action.configuredTags();
+        if (tags.isEmpty()) {
+            return action.startedServer() != null;
         }
-        return action instanceof StartServer;
+        return cluster.all()
+                .anyMatch(server ->
+                        server.name().equals(action.server()) && Tag.areEquivalent(tags.get(), server.tags()));
     }
 
     private String fillPlaceholders(String text) {

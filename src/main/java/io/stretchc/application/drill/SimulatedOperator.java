@@ -117,7 +117,7 @@ final class SimulatedOperator {
     }
 
     private CommandResult runOkToStop(List<String> selection) {
-        // A drain leaves streams with one replica where they are.
+        // Single-replica streams and consumers may still be on the server.
         var command = new ArrayList<>(List.of("ok-to-stop", "--singles-may-pause"));
         command.addAll(selection);
         return session.shell()

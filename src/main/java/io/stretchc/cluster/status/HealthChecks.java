@@ -21,7 +21,8 @@ import java.util.List;
  *   <li>Report to {@link FindingCollector} with a {@link ProblemKind}. A new kind needs a wire name, a position in the
  *       order of severity, and an entry in {@code status.schema.json}.
  *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
- *       src/docs/codes}, whose last section is the remedy. Its category decides whether plans must establish it; also
+ *       src/docs/codes}, whose last section is the remedy. Plans must establish it unless {@link
+ *       Invariant#isEstablishedByPlans} excludes it, so exclude any that no plan repairs. Also
  *       review {@link Invariant#canBeTransient} and {@link Expectation}.
  *   <li>Add a case to {@code HealthChecksTest}.
  * </ol>
@@ -52,7 +53,8 @@ public final class HealthChecks {
             StreamChecks::checkDeclaredStreamsExist);
 
     /**
-     * Run for each stream that can be checked. {@link #runChecks} adds the site spread and the baseline comparisons.
+     * Run for each stream that can be checked. {@link #runChecks} adds the baseline comparisons, and the advice on
+     * spreading replicas, which any problem reported here suppresses.
      */
     private static final List<StreamCheck> STREAM_CHECKS = List.of(
             StreamChecks::checkListed,
@@ -96,7 +98,7 @@ public final class HealthChecks {
             if (!isApplicable || reported.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
                 continue;
             }
-            if (hasUnobservedStreams && invariant.isAboutStreams()) {
+            if (hasUnobservedStreams && invariant.isUnknownIfStreamsAreUnobserved()) {
                 findings.add(new Finding(
                         invariant,
                         "cluster",

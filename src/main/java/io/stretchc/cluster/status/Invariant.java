@@ -78,7 +78,7 @@ public enum Invariant {
         return this != IV108 && category != Category.ENVIRONMENT;
     }
 
-    boolean isAboutStreams() {
+    boolean isUnknownIfStreamsAreUnobserved() {
         return category == Category.STREAMS;
     }
 

@@ -65,19 +65,19 @@ public enum ProblemKind {
     @JsonProperty("limit_near")
     LIMIT_NEAR(Scope.STREAM, Severity.DEGRADING, "nearly at its limit"),
     @JsonProperty("beyond_threshold")
-    BEYOND_THRESHOLD(Scope.STREAM, Severity.HARMLESS, "beyond its own threshold"),
+    BEYOND_THRESHOLD(Scope.STREAM, Severity.NON_DEGRADING, "beyond its own threshold"),
     @JsonProperty("catching_up")
     CATCHING_UP(Scope.STREAM, Severity.TRANSIENT, "catching up"),
     @JsonProperty("one_site")
-    ONE_SITE(Scope.STREAM, Severity.HARMLESS, "in one site only"),
+    ONE_SITE(Scope.STREAM, Severity.NON_DEGRADING, "in one site only"),
     @JsonProperty("consumer_overtaken")
-    CONSUMER_OVERTAKEN(Scope.STREAM, Severity.HARMLESS, "consumer overtaken"),
+    CONSUMER_OVERTAKEN(Scope.STREAM, Severity.NON_DEGRADING, "consumer overtaken"),
     @JsonProperty("consumer_not_intact")
-    CONSUMER_NOT_INTACT(Scope.STREAM, Severity.HARMLESS, "consumer not intact"),
+    CONSUMER_NOT_INTACT(Scope.STREAM, Severity.NON_DEGRADING, "consumer not intact"),
     @JsonProperty("not_heard")
     PARTIALLY_OBSERVED(Scope.STREAM, Severity.INCONCLUSIVE, "not fully seen"),
     @JsonProperty("leader_away")
-    LEADER_MISPLACED(Scope.STREAM, Severity.HARMLESS, "leader outside its preferred site"),
+    LEADER_MISPLACED(Scope.STREAM, Severity.NON_DEGRADING, "leader outside its preferred site"),
 
     @JsonProperty("meta_split")
     META_SPLIT(Scope.CLUSTER, Severity.DEGRADING, "two meta leaders"),
@@ -108,33 +108,33 @@ public enum ProblemKind {
     @JsonProperty("jetstream_off")
     JETSTREAM_OFF(Scope.CLUSTER, Severity.DEGRADING, "without JetStream"),
     @JsonProperty("reserve_runs")
-    STANDBY_RUNNING(Scope.CLUSTER, Severity.HARMLESS, "a reserve runs"),
+    STANDBY_RUNNING(Scope.CLUSTER, Severity.NON_DEGRADING, "a reserve runs"),
     @JsonProperty("meta_behind")
     META_BEHIND(Scope.CLUSTER, Severity.TRANSIENT, "behind in the meta group"),
     @JsonProperty("meta_views_differ")
-    META_VIEWS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "another meta leader named"),
+    META_VIEWS_DIFFER(Scope.CLUSTER, Severity.NON_DEGRADING, "another meta leader named"),
     @JsonProperty("quorum_lowered")
-    QUORUM_LOWERED(Scope.CLUSTER, Severity.HARMLESS, "quorum lowered"),
+    QUORUM_LOWERED(Scope.CLUSTER, Severity.NON_DEGRADING, "quorum lowered"),
     @JsonProperty("certificate_ends_soon")
-    CERTIFICATE_EXPIRY_WARNING(Scope.CLUSTER, Severity.HARMLESS, "a certificate ends within 30 days"),
+    CERTIFICATE_EXPIRY_WARNING(Scope.CLUSTER, Severity.NON_DEGRADING, "a certificate ends within 30 days"),
     @JsonProperty("link_lost")
-    LINK_LOST(Scope.CLUSTER, Severity.HARMLESS, "not connected with another cluster"),
+    LINK_LOST(Scope.CLUSTER, Severity.NON_DEGRADING, "not connected with another cluster"),
     @JsonProperty("links_slow")
-    LINKS_SLOW(Scope.CLUSTER, Severity.HARMLESS, "slow links"),
+    LINKS_SLOW(Scope.CLUSTER, Severity.NON_DEGRADING, "slow links"),
     @JsonProperty("many_groups")
-    MANY_GROUPS(Scope.CLUSTER, Severity.HARMLESS, "many replicated streams and consumers"),
+    MANY_GROUPS(Scope.CLUSTER, Severity.NON_DEGRADING, "many replicated streams and consumers"),
     @JsonProperty("restarted")
-    RESTARTED(Scope.CLUSTER, Severity.HARMLESS, "restarted"),
+    RESTARTED(Scope.CLUSTER, Severity.NON_DEGRADING, "restarted"),
     @JsonProperty("evacuated")
-    DRAINED(Scope.CLUSTER, Severity.HARMLESS, "evacuated"),
+    DRAINED(Scope.CLUSTER, Severity.NON_DEGRADING, "evacuated"),
     @JsonProperty("tags_differ")
-    TAGS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "tags differ"),
+    TAGS_DIFFER(Scope.CLUSTER, Severity.NON_DEGRADING, "tags differ"),
     @JsonProperty("versions_differ")
-    VERSIONS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "versions differ"),
+    VERSIONS_DIFFER(Scope.CLUSTER, Severity.NON_DEGRADING, "versions differ"),
     @JsonProperty("settings_differ")
-    SETTINGS_DIFFER(Scope.CLUSTER, Severity.HARMLESS, "settings differ"),
+    SETTINGS_DIFFER(Scope.CLUSTER, Severity.NON_DEGRADING, "settings differ"),
     @JsonProperty("meta_leader_away")
-    META_LEADER_MISPLACED(Scope.CLUSTER, Severity.HARMLESS, "meta leader outside its preferred site");
+    META_LEADER_MISPLACED(Scope.CLUSTER, Severity.NON_DEGRADING, "meta leader outside its preferred site");
 
     private enum Scope {
         /** One stream or its consumers. */
@@ -152,7 +152,7 @@ public enum ProblemKind {
         /** Too little was observed to tell whether there is a problem. */
         INCONCLUSIVE,
         /** Everything still works, or another part of the status accounts for it. */
-        HARMLESS
+        NON_DEGRADING
     }
 
     private final Scope scope;
@@ -196,6 +196,6 @@ public enum ProblemKind {
 
     /** Returns whether everything works, so that the problem does not make a cluster degraded. */
     public boolean isNonDegrading() {
-        return severity == Severity.HARMLESS;
+        return severity == Severity.NON_DEGRADING;
     }
 }

@@ -164,7 +164,7 @@ final class PlanRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.immediate(RepairKind.REPEAT_RESCUE, Repair.RENEW_RESCUE.describe());
+            return Policy.immediate(RepairKind.REPEAT_RESCUE, Repair.REPEAT_RESCUE.describe());
         }
 
         @Override
@@ -177,7 +177,7 @@ final class PlanRepairs {
             return rescues.stream()
                     .filter(step -> session.progress.isDone(step.id()))
                     .reduce((earlier, later) -> later)
-                    .flatMap(step -> repeat(step, snapshot, Repair.RENEW_RESCUE.delay()));
+                    .flatMap(step -> repeat(step, snapshot, Repair.REPEAT_RESCUE.delay()));
         }
 
         @Override

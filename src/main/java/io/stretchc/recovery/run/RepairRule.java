@@ -31,14 +31,17 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>To add a repair, add a {@link RepairKind}, implement this interface, list the rule in one of the two classes, and
- * add a case to {@code RepairInterruptionTest}. A constant in {@link Repair} makes plans announce it.
+ * add a case to {@code RepairInterruptionTest}. A constant in {@link Repair} makes plans announce it. The delay
+ * and the time that the repair needs must fit into the step's timeout, or the rule must call {@link
+ * StepWatchdog#restartTimeout}.
  */
 interface RepairRule {
 
     /**
      * The fixed properties of a repair.
      *
-     * @param delay how long the guard must match before the repair is made
+     * @param delay how long the guard must match before the repair is made. It restarts at every call of the step,
+     *     including retries, and of any repair in the same runner
      * @param note what the operator is told the first time that the repair is made for a step; null for nothing
      */
     record Policy(RepairKind kind, Duration delay, @Nullable String note) {

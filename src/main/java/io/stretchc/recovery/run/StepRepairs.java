@@ -18,7 +18,6 @@ import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
@@ -61,17 +60,19 @@ final class StepRepairs {
         var rules = new ArrayList<RepairRule>();
         findServerToJoin().ifPresent(restart -> rules.add(new RestartServerRule(restart)));
         rules.add(new ReplaceStalledLeaderRule());
-        if (step.action() instanceof MoveStream move) {
-            rules.add(new CancelMoveRule(move));
+        StreamId stream = step.action().stream();
+        if (stream == null) {
+            return rules;
         }
-        if (step.action() instanceof AwaitStream await) {
-            var reelection = new ReelectLeaderRule(await.stream());
-            rules.add(new RecreateConsumerRule(await.stream()));
+        step.action().destinationTags().ifPresent(tags -> rules.add(new CancelMoveRule(new MoveStream(stream, tags))));
+        if (step.action().awaitsReplication()) {
+            var reelection = new ReelectLeaderRule(stream);
+            rules.add(new RecreateConsumerRule(stream));
             rules.add(reelection);
-            rules.add(new RescaleStreamRule(await.stream(), reelection));
-            rules.add(new ResendStreamConfigRule(await.stream()));
-            rules.add(new TransferToNewPeerRule(await.stream()));
-            rules.add(new RescaleConsumerRule(await.stream()));
+            rules.add(new RescaleStreamRule(stream, reelection));
+            rules.add(new ResendStreamConfigRule(stream));
+            rules.add(new TransferToNewPeerRule(stream));
+            rules.add(new RescaleConsumerRule(stream));
         }
         return rules;
     }
@@ -119,7 +120,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.RESTART_SERVER, Repair.RESTART_STUCK_SERVER);
+            return Policy.of(RepairKind.RESTART_SERVER, Repair.RESTART_SERVER);
         }
 
         @Override
@@ -296,7 +297,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.REELECT_LEADER, Repair.ADVANCE_RAFT_TERM);
+            return Policy.of(RepairKind.REELECT_LEADER, Repair.REELECT_LEADER);
         }
 
         @Override
@@ -409,7 +410,7 @@ final class StepRepairs {
 
         @Override
         public Policy policy() {
-            return Policy.of(RepairKind.TRANSFER_TO_NEW_PEER, Repair.MOVE_LEADER_TO_NEW_PEER);
+            return Policy.of(RepairKind.TRANSFER_TO_NEW_PEER, Repair.TRANSFER_TO_NEW_PEER);
         }
 
         @Override

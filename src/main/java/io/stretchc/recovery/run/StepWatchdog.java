@@ -113,8 +113,7 @@ final class StepWatchdog {
 
     /** The plan sizes a wait for replicas by the stream's bytes, but a stalled transfer ends that wait sooner. */
     private Duration timeout() {
-        boolean awaitsReplicas = step.action().is(WAITS) && step.action().awaitedReplicas() > 0;
-        return awaitsReplicas && step.within().compareTo(REPLICATION_STALL_TIMEOUT) > 0
+        return step.action().awaitsReplication() && step.within().compareTo(REPLICATION_STALL_TIMEOUT) > 0
                 ? REPLICATION_STALL_TIMEOUT
                 : step.within();
     }

@@ -27,6 +27,7 @@ import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,21 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
     /** Returns the stream settings that the action changes, with their old and new values. */
     default List<StreamSettingChange> settingChanges() {
         return List.of();
+    }
+
+    /** Returns the placement tags that the action moves its stream to; empty if it is not a move. */
+    default Optional<List<String>> destinationTags() {
+        return Optional.empty();
+    }
+
+    /** Returns whether the action only waits for the replicas of its stream to be current. */
+    default boolean awaitsReplication() {
+        return is(Trait.WAITS) && awaitedReplicas() > 0;
+    }
+
+    /** Returns the tags in the new configuration that the action gives a running server; empty if it gives none. */
+    default Optional<List<String>> configuredTags() {
+        return Optional.empty();
     }
 
     /** Returns the backup from which the action restores its stream. */

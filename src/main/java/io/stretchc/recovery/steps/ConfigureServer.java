@@ -15,6 +15,7 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.release.ServerFact;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -78,5 +79,10 @@ public record ConfigureServer(
         return restart
                 ? ""
                 : " If it was told to reload, it has refused the new configuration: its answer, or its log, says why.";
+    }
+
+    @Override
+    public Optional<List<String>> configuredTags() {
+        return Optional.of(tags);
     }
 }

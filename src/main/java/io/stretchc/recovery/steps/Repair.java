@@ -19,7 +19,7 @@ public enum Repair {
      * Restarts a server that is reachable but does not become current. Until a restart, some servers did not learn the
      * subject on which the leader receives replies (2.10.27).
      */
-    RESTART_STUCK_SERVER(
+    RESTART_SERVER(
             Duration.ofSeconds(30),
             "a server answers, but does not become a current member",
             "it is started once more",
@@ -47,7 +47,7 @@ public enum Repair {
      * new peer until its term has caught up. This happened after all former peers had lost their disks, one of them
      * twice (2.15.3).
      */
-    ADVANCE_RAFT_TERM(
+    REELECT_LEADER(
             Duration.ofSeconds(5),
             "the meta leader refuses the leader of a stream or consumer",
             "it is elected again",
@@ -66,7 +66,7 @@ public enum Repair {
      * Transfers the leadership of a moving stream to one of its new peers. A distant leader always sees the new peers
      * some entries behind, and therefore never drops the former ones.
      */
-    MOVE_LEADER_TO_NEW_PEER(
+    TRANSFER_TO_NEW_PEER(
             Duration.ofSeconds(5),
             "former members stay in the groups of a stream",
             "one of the new members leads it",
@@ -85,7 +85,7 @@ public enum Repair {
      */
     REPEAT_REMOVAL(Duration.ZERO, "a removed server is a member again", "it is removed again", "remove a server again"),
     /** Requests another rescue. A rescue expires after five minutes, on each server separately (2.15). */
-    RENEW_RESCUE(
+    REPEAT_RESCUE(
             Duration.ofSeconds(2), "the rescue ends too soon", "another one is requested", "request another rescue"),
     /** Repeats a leader transfer that a later election has undone. The winner of an election is random. */
     REPEAT_LEADER_MOVE(
@@ -132,12 +132,12 @@ public enum Repair {
 
     private boolean mayBeNeededBy(Action action) {
         return switch (this) {
-            case RESTART_STUCK_SERVER -> action.startedServer() != null || action.restartedServer() != null;
+            case RESTART_SERVER -> action.startedServer() != null || action.restartedServer() != null;
             case REPLACE_STALLED_LEADER -> action.restartedServer() != null;
-            case RESCALE_STREAM, ADVANCE_RAFT_TERM, RESEND_STREAM_CONFIG, MOVE_LEADER_TO_NEW_PEER, RESCALE_CONSUMER ->
+            case RESCALE_STREAM, REELECT_LEADER, RESEND_STREAM_CONFIG, TRANSFER_TO_NEW_PEER, RESCALE_CONSUMER ->
                 action.awaitedReplicas() > 0;
             case REPEAT_REMOVAL -> action.removedMetaPeer() != null;
-            case RENEW_RESCUE -> action.is(EXPIRES);
+            case REPEAT_RESCUE -> action.is(EXPIRES);
             case REPEAT_LEADER_MOVE -> action.is(MOVES_LEADER);
         };
     }

@@ -47,6 +47,11 @@ public sealed interface StreamAction extends Action {
             StreamId stream,
             @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamAction {
         @Override
+        public Optional<List<String>> destinationTags() {
+            return Optional.of(tags);
+        }
+
+        @Override
         public String title() {
             return "Move " + stream.title() + " to " + NameLists.joinTags(tags);
         }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
-import io.stretchc.platform.json.WireNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +91,8 @@ class StreamRequestTest {
 
         var expected = new ArrayList<>(List.of("name"));
         Stream.of(StreamSpec.Config.class.getRecordComponents())
-                .map(WireNames::of)
+                .map(component ->
+                        component.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT))
                 .filter(key -> !key.equals("stated_keys"))
                 .map(StreamRequest::apiName)
                 .forEach(expected::add);

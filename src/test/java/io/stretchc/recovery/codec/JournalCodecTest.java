@@ -6,6 +6,7 @@ import io.stretchc.JsonOutput;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.JournalCodec.Reading;
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.io.ByteArrayInputStream;
@@ -27,6 +28,8 @@ class JournalCodecTest {
             new Entry.Begin(AT, STEP),
             new Entry.Call(AT, STEP, "$JS.API.SERVER.REMOVE us_1"),
             new Entry.Reply(AT, STEP, "success"),
+            new Entry.RepairCall(AT, STEP, RepairKind.RESCALE_STREAM, "replicas 2"),
+            new Entry.RepairReply(AT, STEP, RepairKind.RESCALE_STREAM, "success"),
             new Entry.Done(AT, STEP, 12, Entry.How.CALLED),
             new Entry.Note(AT, null, "a note"),
             new Entry.Note(AT, STEP, "a note on a step"),
@@ -117,7 +120,7 @@ class JournalCodecTest {
                 .startsWith("Line 2 ");
         assertThat(reason(text.replace("\"event\":\"begin\"", "\"event\":\"began\"")))
                 .startsWith("Line 5 ");
-        assertThat(reason(text.replace("\"ms\":12", "\"ms\":\"12\""))).startsWith("Line 8 ");
+        assertThat(reason(text.replace("\"ms\":12", "\"ms\":\"12\""))).startsWith("Line 10 ");
         assertThat(reason(text.replace("\"format\":1", "\"format\":2")))
                 .isEqualTo("It is of format 2, which a newer stretchc wrote; this stretchc reads format 1.");
         assertThat(reason(text.replaceFirst("2026-01-31", "yesterday"))).startsWith("Line 1 ");

@@ -97,7 +97,10 @@ public abstract class AbstractScenarioPlanner {
         return List.of();
     }
 
-    /** Returns the servers that can hold streams when the plan is done, sorted by name. */
+    /**
+     * Returns the servers among which placements are searched. Some may have the tag {@code !jetstream}; {@link
+     * PlacementSearch#candidates} has those that accept replicas.
+     */
     protected final Set<ServerName> finalHosts() {
         return placements.hosts();
     }

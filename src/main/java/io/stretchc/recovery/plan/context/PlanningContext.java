@@ -285,7 +285,10 @@ public final class PlanningContext {
                 .toList();
     }
 
-    /** Returns the reachable servers that can hold streams and are outside the site. */
+    /**
+     * Returns the reachable servers outside the failure scope, without arbiters. Drained servers and stand-ins are
+     * included, although they accept no new replicas.
+     */
     public List<ServerName> survivors() {
         return survivors;
     }

@@ -9,7 +9,7 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.PlanPreconditions;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.recovery.plan.diagnosis.Finding.Kind;
+import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
@@ -182,8 +182,8 @@ public final class ClusterDiagnosis {
     }
 
     /** Lists everything that is not as it should be. It is empty for a healthy cluster. */
-    public List<Finding> findings() {
-        var findings = new ArrayList<Finding>();
+    public List<DiagnosticFinding> findings() {
+        var findings = new ArrayList<DiagnosticFinding>();
         addIfAny(
                 findings,
                 Kind.UNMET_PRECONDITIONS,
@@ -193,10 +193,10 @@ public final class ClusterDiagnosis {
         addIfAny(findings, Kind.UNREACHABLE_SITES, unreachableSites());
         addIfAny(findings, Kind.REPLACED_PEERS, replacedPeers());
         if (lacksSharedQuorum()) {
-            findings.add(new Finding(Kind.CONNECTED_CLUSTERS_UNREACHABLE, List.of()));
+            findings.add(new DiagnosticFinding(Kind.CONNECTED_CLUSTERS_UNREACHABLE, List.of()));
         }
         if (lacksMetaLeader()) {
-            findings.add(new Finding(Kind.NO_META_LEADER, List.of()));
+            findings.add(new DiagnosticFinding(Kind.NO_META_LEADER, List.of()));
         }
         addIfAny(findings, Kind.STREAMS_LACKING_PEERS, streamsLackingPeers());
         addIfAny(findings, Kind.STREAMS_WITHOUT_QUORUM, streamsWithoutQuorum());
@@ -205,17 +205,17 @@ public final class ClusterDiagnosis {
         addIfAny(findings, Kind.JUST_STARTED_SERVERS, justStartedServers());
         addIfAny(findings, Kind.RUNNING_ARBITERS, context.runningArbiters());
         if (context.isRescueActive()) {
-            findings.add(new Finding(Kind.RESCUE_ACTIVE, List.of()));
+            findings.add(new DiagnosticFinding(Kind.RESCUE_ACTIVE, List.of()));
         }
         addIfAny(findings, Kind.DRAINED_SERVERS, drainedServers());
         addIfAny(findings, Kind.PENDING_UPGRADE, pendingUpgrade().stream().toList());
         return findings;
     }
 
-    private static void addIfAny(List<Finding> findings, Kind kind, Collection<?> subjects) {
+    private static void addIfAny(List<DiagnosticFinding> findings, Kind kind, Collection<?> subjects) {
         if (!subjects.isEmpty()) {
-            findings.add(
-                    new Finding(kind, subjects.stream().map(Object::toString).toList()));
+            findings.add(new DiagnosticFinding(
+                    kind, subjects.stream().map(Object::toString).toList()));
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param attempts the scenarios that were planned on the way, in order, including those of rules that gave no answer
  */
 public record Decision(
-        DecisionRule rule, List<Finding> evidence, List<Attempt> attempts, Recommendation recommendation) {
+        DecisionRule rule, List<DiagnosticFinding> evidence, List<Attempt> attempts, Recommendation recommendation) {
     /**
      * One call of the planner.
      *

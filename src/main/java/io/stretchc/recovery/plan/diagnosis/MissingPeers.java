@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan.diagnosis;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.diagnosis.Finding.Kind;
+import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Explains why declared servers are not peers of the meta group. A recovery may have removed them, in which case their
  * old disks may hold the last copy of a message. Or the topology was edited, and they are new or renamed.
  *
- * <p>nats-server does not report which peers it has removed, so only some cases can be proved. The {@link Finding.Kind}
+ * <p>nats-server does not report which peers it has removed, so only some cases can be proved. The {@link DiagnosticFinding.Kind}
  * of each server says what its classification rests on.
  */
 final class MissingPeers {
@@ -105,15 +105,15 @@ final class MissingPeers {
         return reportedSettings.isEmpty() ? Optional.of(Kind.RENAME_ASSUMED) : Optional.empty();
     }
 
-    List<Finding> findings() {
-        var findings = new ArrayList<Finding>();
+    List<DiagnosticFinding> findings() {
+        var findings = new ArrayList<DiagnosticFinding>();
         for (Kind kind : new TreeSet<>(evidence.values())) {
-            findings.add(new Finding(
+            findings.add(new DiagnosticFinding(
                     kind,
                     serversWith(Set.of(kind)).stream().map(ServerName::text).toList()));
         }
         if (!evidence.isEmpty()) {
-            findRenameEvidence().ifPresent(kind -> findings.add(new Finding(kind, List.of())));
+            findRenameEvidence().ifPresent(kind -> findings.add(new DiagnosticFinding(kind, List.of())));
         }
         return findings;
     }

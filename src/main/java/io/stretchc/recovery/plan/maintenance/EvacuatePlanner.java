@@ -47,11 +47,11 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
     private final Map<StreamAssessment, List<ServerName>> leaderMoves = new LinkedHashMap<>();
 
     public EvacuatePlanner(PlanningContext context, Scenario.Evacuate scenario) {
-        super(context, scenario, hostTagsWithout(context, scenario.servers()));
+        super(context, scenario, reachableServerTagsWithout(context, scenario.servers()));
         drainedServers = context.filterReachable(scenario.servers());
     }
 
-    private static SortedMap<ServerName, List<String>> hostTagsWithout(
+    private static SortedMap<ServerName, List<String>> reachableServerTagsWithout(
             PlanningContext context, List<ServerName> drained) {
         var hosts = new TreeMap<ServerName, List<String>>();
         context.reachableServers().forEach((name, state) -> hosts.put(name, state.tags()));

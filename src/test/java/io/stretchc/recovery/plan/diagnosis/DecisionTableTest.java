@@ -18,7 +18,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.diagnosis.Finding.Kind;
+import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -153,8 +153,8 @@ class DecisionTableTest {
         assertThat(decision.rule()).isEqualTo(DecisionRule.SERVERS_REMOVED);
         assertThat(decision.evidence())
                 .contains(
-                        new Finding(Kind.REMOVED_BUT_ROUTED, List.of("us_1")),
-                        new Finding(Kind.NEW_SERVERS, List.of("us_2", "us_3")));
+                        new DiagnosticFinding(Kind.REMOVED_BUT_ROUTED, List.of("us_1")),
+                        new DiagnosticFinding(Kind.NEW_SERVERS, List.of("us_2", "us_3")));
     }
 
     @Test
@@ -179,7 +179,8 @@ class DecisionTableTest {
         Decision decision = decide(reporting(unfinishedRecovery(), ROUTES_TO_NOBODY), anyPlan(), "recover");
 
         assertThat(decision.rule()).isEqualTo(DecisionRule.RECOVERY_UNFINISHED);
-        assertThat(decision.evidence()).contains(new Finding(Kind.REMOVED_BUT_IN_STREAMS, List.of("us_1", "us_2")));
+        assertThat(decision.evidence())
+                .contains(new DiagnosticFinding(Kind.REMOVED_BUT_IN_STREAMS, List.of("us_1", "us_2")));
     }
 
     @Test
@@ -205,7 +206,8 @@ class DecisionTableTest {
     void aFindingNamesAtMostTenSubjects() {
         List<String> streams = IntStream.range(0, 25).mapToObj(i -> "s" + i).toList();
 
-        assertThat(new Finding(Kind.STREAMS_WITHOUT_QUORUM, streams).describe()).endsWith("s9 and 15 more");
+        assertThat(new DiagnosticFinding(Kind.STREAMS_WITHOUT_QUORUM, streams).describe())
+                .endsWith("s9 and 15 more");
     }
 
     private static World staleLeader() {
@@ -344,6 +346,6 @@ class DecisionTableTest {
     }
 
     private static List<Kind> evidenceOf(Decision decision) {
-        return decision.evidence().stream().map(Finding::kind).toList();
+        return decision.evidence().stream().map(DiagnosticFinding::kind).toList();
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param subjects the names of the servers, sites, streams, versions or preconditions that it is about; may be empty
  */
-public record Finding(Kind kind, List<String> subjects) {
+public record DiagnosticFinding(Kind kind, List<String> subjects) {
     private static final int MAX_SUBJECTS_SHOWN = 10;
 
     /** What was found. Descriptions that begin with "inferred" or "assumed" go beyond what the servers reported. */
