@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "generate-completion",
         description = "Print a completion script for bash and zsh.",
-        optionListHeading = "Options:%n", footerHeading = AbstractCommand.EXAMPLE,
+        optionListHeading = "Options:%n",
+        footerHeading = AbstractCommand.EXAMPLE,
         footer = "  source <(stretchc generate-completion)")
 final class GenerateCompletionCommand extends AbstractCommand {
     @Override

@@ -104,7 +104,8 @@ public final class RunningSettings {
         var comparison = new ConfComparison(
                 new ConfigCompiler(Resources.templates()), Resources.reloads(), console.environment()::get);
         var differences = new HashMap<ServerName, List<String>>();
-        for (ServerChange server : comparison.servers(running, topology.topology(), servers, /* includeRequirements= */ false)) {
+        for (ServerChange server :
+                comparison.servers(running, topology.topology(), servers, /* includeRequirements= */ false)) {
             if (running.stream().anyMatch(s -> s.name().equals(server.name().text()))) {
                 differences.put(
                         server.name(),

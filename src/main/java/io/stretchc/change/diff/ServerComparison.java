@@ -56,7 +56,8 @@ final class ServerComparison {
      * The variables of a configuration with an include are defined in the included file.
      */
     static List<ClassifiedChange> newVariables(ConfBlock now, Set<String> known) {
-        var restart = new ReloadTable.Verdict(/* isReloadable= */ false, "a server reads its environment when it starts");
+        var restart =
+                new ReloadTable.Verdict(/* isReloadable= */ false, "a server reads its environment when it starts");
         return SettingChanges.environmentVariables(now).stream()
                 .filter(v -> !known.contains(v) && !now.containsKey("include"))
                 .map(v -> new ClassifiedChange(

@@ -67,7 +67,7 @@ public record ServerModel(
                 List.of(),
                 Setting.Block.EMPTY,
                 Path.ROOT,
-                /* doubtful= */ true);
+                /* hasSchemaErrors= */ true);
     }
 
     public static List<ServerName> names(Collection<ServerModel> servers) {

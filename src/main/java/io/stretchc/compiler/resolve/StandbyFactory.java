@@ -163,7 +163,7 @@ public final class StandbyFactory {
                 tags,
                 template.extra(),
                 Path.ROOT,
-                /* doubtful= */ false);
+                /* hasSchemaErrors= */ false);
     }
 
     private static String storeDirectory(ServerModel template, ServerName name, Role role) {

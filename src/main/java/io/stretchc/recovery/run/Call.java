@@ -26,11 +26,11 @@ public record Call(String detail, Duration retryInterval, Making making) {
     public record Reply(boolean mayHaveSucceeded, boolean isRetryable, String text, boolean isRefusal) {
         /** Creates a reply that is not a refusal. */
         public Reply(boolean good, boolean passing, String text) {
-            this(good, passing, text, /* refusal= */ false);
+            this(good, passing, text, /* isRefusal= */ false);
         }
 
         static Reply refused(String text) {
-            return new Reply(/* good= */ false, /* passing= */ false, text, /* refusal= */ true);
+            return new Reply(/* mayHaveSucceeded= */ false, /* isRetryable= */ false, text, /* isRefusal= */ true);
         }
 
         /** The call succeeded, or may have. Either way the engine waits for its effect. */

@@ -149,6 +149,6 @@ class PlacementCandidatesPropertyTest {
                 new ArrayList<>(tags),
                 Setting.Block.EMPTY,
                 BASE.path(),
-                /* doubtful= */ false);
+                /* hasSchemaErrors= */ false);
     }
 }
