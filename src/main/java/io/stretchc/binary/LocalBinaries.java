@@ -102,7 +102,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     private List<Path> checkedNamedPaths() throws BinaryException {
         List<Path> named = SearchPath.split(environment.getOrDefault(VARIABLE, ""));
         for (Path file : named) {
-            String problem = VersionProbe.whyNotExecutable(file);
+            String problem = VersionProbe.describeExecutionFailure(file);
             if (!problem.isEmpty()) {
                 throw unusableNamedBinary(file, problem);
             }

@@ -29,7 +29,7 @@ record VersionProbe(ProcessRunner runner, Duration timeout) {
     record Result(@Nullable ServerVersion version, String problem) {}
 
     Result probe(Path executable) {
-        String problem = whyNotExecutable(executable);
+        String problem = describeExecutionFailure(executable);
         if (!problem.isEmpty()) {
             return new Result(null, problem);
         }
@@ -52,7 +52,7 @@ record VersionProbe(ProcessRunner runner, Duration timeout) {
     }
 
     /** Returns why a file cannot be run; an empty string if it can. */
-    static String whyNotExecutable(Path executable) {
+    static String describeExecutionFailure(Path executable) {
         if (!Files.exists(executable)) {
             return "there is no such file";
         }

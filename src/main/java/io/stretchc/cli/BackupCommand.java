@@ -86,12 +86,12 @@ final class BackupCommand extends AbstractCommand {
                     + " at most: that many megabytes are held in memory.");
         }
         ResolvedTopology topology = readOptionalTopology(console, topologyFile);
-        ClusterConnectionSettings logins = connectionOptions.connection().findLogins(console, topology);
+        ClusterConnectionSettings credentials = connectionOptions.connection().findCredentials(console, topology);
         ClusterSnapshot snapshot;
-        try (var live = LiveCluster.connect(console.clock(), logins)) {
+        try (var live = LiveCluster.connect(console.clock(), credentials)) {
             snapshot = live.observe(LiveCluster.expected(topology));
         }
-        try (var connections = new LiveAccounts(logins)) {
+        try (var connections = new LiveAccounts(credentials)) {
             var run = new BackupRun(
                     console, backupDirectory, parallelism, chunkKilobytes * 1024, windowMegabytes * 1024 * 1024);
             BackupView view = run.backUp(snapshot, connections, accounts, streams);

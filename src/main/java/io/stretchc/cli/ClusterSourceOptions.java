@@ -8,8 +8,8 @@ import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.CensusText;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.nats.CredentialsException;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,7 @@ final class ClusterSourceOptions {
      */
     static boolean reportOtherClusters(Console console, Census census) {
         if (census.hasForeignClusters()) {
-            CensusText.describe(census).forEach(console::say);
+            ReachabilityText.describe(census).forEach(console::say);
         } else if (!census.connectedClusters().isEmpty()) {
             console.say(census.describeConnectedClusters());
         }

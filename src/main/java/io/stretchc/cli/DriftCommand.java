@@ -11,7 +11,7 @@ import io.stretchc.change.plan.ChangePlanner;
 import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.CensusText;
+import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -60,7 +60,7 @@ final class DriftCommand extends AbstractCommand {
 
     private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
         if (!snapshot.partiallyObservedServers().isEmpty()) {
-            throw QueryFault.lost(CensusText.describePartiallyObserved(snapshot.partiallyObservedServers())
+            throw QueryFault.lost(ReachabilityText.describePartiallyObserved(snapshot.partiallyObservedServers())
                     + " So it is unknown what differs. Look again, best on a machine near the servers.");
         }
         LiveTopology current = declared.withCurrentNames(snapshot);

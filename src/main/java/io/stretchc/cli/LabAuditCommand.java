@@ -119,7 +119,7 @@ final class LabAuditCommand extends AbstractCommand {
         long deadline = System.nanoTime() + settleTimeout.toNanos();
         Duration firstReadTimeout = settleTimeout.compareTo(READ_TIMEOUT) > 0 ? settleTimeout : READ_TIMEOUT;
         var replicas = new ArrayList<StreamReplicas>();
-        try (var reader = ReplicaReader.connect(account.login())) {
+        try (var reader = ReplicaReader.connect(account.settings())) {
             for (LedgerHeader.Stream stream : ledger.header().streams()) {
                 replicas.add(reader.read(ledger, stream, firstReadTimeout));
             }

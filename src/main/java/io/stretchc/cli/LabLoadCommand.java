@@ -161,7 +161,7 @@ final class LabLoadCommand extends AbstractCommand {
         var plan = new LoadSettings(
                 runId,
                 account.name(),
-                LoadSites.of(lab, topology, account.login()),
+                LoadSites.of(lab, topology, account.settings()),
                 chooseStreams(Math.max(1, Math.min(MAX_REPLICAS, servers))),
                 writers,
                 rate,
@@ -170,7 +170,7 @@ final class LabLoadCommand extends AbstractCommand {
                 RETRY_TIMEOUT,
                 drainTimeout);
         SortedMap<String, LoadCounts> counted;
-        try (var transport = JnatsLoadTransport.connect(account.login(), runId);
+        try (var transport = JnatsLoadTransport.connect(account.settings(), runId);
                 var ledger = LedgerFile.create(file)) {
             var load = new Load(plan, transport, ledger, System::nanoTime, InstantSource.system());
             Thread commandThread = Thread.currentThread();

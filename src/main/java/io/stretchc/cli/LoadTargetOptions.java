@@ -33,10 +33,10 @@ final class LoadTargetOptions {
      * The account of the streams.
      *
      * @param name empty if the options give credentials without naming an account
-     * @param login the credentials for this account
-     * @param logins the credentials for all accounts, including the system account
+     * @param settings the credentials for this account
+     * @param clusterSettings the credentials for all accounts, including the system account
      */
-    record Account(String name, ConnectionSettings login, ClusterConnectionSettings logins) {}
+    record Account(String name, ConnectionSettings settings, ClusterConnectionSettings clusterSettings) {}
 
     /** Reads the topology argument, or else the topology of the default lab; null if there is neither. */
     @Nullable
@@ -61,24 +61,25 @@ final class LoadTargetOptions {
      */
     Account chooseAccount(Console console, @Nullable ResolvedTopology topology, @Nullable String defaultAccount)
             throws CredentialsException {
-        ClusterConnectionSettings logins = connectionOptions.connection().findLogins(console, topology);
+        ClusterConnectionSettings clusterSettings =
+                connectionOptions.connection().findCredentials(console, topology);
         String name = accountName == null ? defaultAccount : accountName;
-        if (logins.accounts().isEmpty() && accountName == null) {
-            return new Account("", logins.system(), logins);
+        if (clusterSettings.accounts().isEmpty() && accountName == null) {
+            return new Account("", clusterSettings.system(), clusterSettings);
         }
         if (name == null || name.isEmpty()) {
-            if (logins.accounts().size() != 1) {
+            if (clusterSettings.accounts().size() != 1) {
                 throw new CredentialsException("There are logins to "
-                        + Messages.quoteAll(logins.accounts().keySet())
+                        + Messages.quoteAll(clusterSettings.accounts().keySet())
                         + "; name the account of the streams with --account.");
             }
-            name = logins.accounts().firstKey();
+            name = clusterSettings.accounts().firstKey();
         }
-        ConnectionSettings login = logins.accounts().get(name);
-        if (login == null) {
+        ConnectionSettings settings = clusterSettings.accounts().get(name);
+        if (settings == null) {
             throw new CredentialsException("There is no login to the account " + Messages.quote(name) + ", only to "
-                    + Messages.quoteAll(logins.accounts().keySet()) + "; give one with --account-context.");
+                    + Messages.quoteAll(clusterSettings.accounts().keySet()) + "; give one with --account-context.");
         }
-        return new Account(name, login, logins);
+        return new Account(name, settings, clusterSettings);
     }
 }

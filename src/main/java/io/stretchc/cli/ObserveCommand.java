@@ -9,7 +9,7 @@ import io.stretchc.cluster.observe.ArchiveReader;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
-import io.stretchc.cluster.status.CensusText;
+import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
@@ -72,7 +72,7 @@ final class ObserveCommand extends AbstractCommand {
             return ArchiveReader.read(archive, LiveCluster.expected(topology));
         }
         try (var live = LiveCluster.connect(
-                console.clock(), connectionOptions.connection().findLogins(console, topology))) {
+                console.clock(), connectionOptions.connection().findCredentials(console, topology))) {
             return live.observe(LiveCluster.expected(topology));
         }
     }
@@ -85,7 +85,7 @@ final class ObserveCommand extends AbstractCommand {
         }
         Census census = Census.of(snapshot, topology == null ? null : Census.ExpectedServers.of(topology));
         printSummary(console, snapshot);
-        CensusText.describe(census).forEach(console::say);
+        ReachabilityText.describe(census).forEach(console::say);
         return census.hasForeignClusters() ? ExitCode.REFUSED : ExitCode.OK;
     }
 

@@ -28,7 +28,7 @@ final class ReplicaCounts {
         if (account.name().isEmpty() || copies.stream().allMatch(c -> c.unread().isEmpty())) {
             return copies;
         }
-        try (var live = LiveCluster.connect(clock, account.logins())) {
+        try (var live = LiveCluster.connect(clock, account.clusterSettings())) {
             ClusterSnapshot snapshot = live.observe(LiveCluster.expected(topology));
             return copies.stream()
                     .map(c -> addToStream(c, account.name(), snapshot))

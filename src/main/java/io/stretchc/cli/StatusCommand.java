@@ -11,9 +11,9 @@ import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.CensusText;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
@@ -157,7 +157,7 @@ final class StatusCommand extends AbstractCommand {
             ClusterSnapshot snapshot = survey.snapshot();
             Census census = context.topology().withCurrentNames(snapshot).census(snapshot);
             return census.hasForeignClusters()
-                    ? renderFailure("refused", String.join(" ", CensusText.describe(census)))
+                    ? renderFailure("refused", String.join(" ", ReachabilityText.describe(census)))
                     : render(context.console(), context.status(survey));
         } catch (QueryFault | CredentialsException e) {
             return renderFailure("out of reach", e.getMessage());

@@ -44,7 +44,11 @@ class CommandDriverTest {
             new StartServer(SERVER, Role.SERVER, new SiteName("us"), /* blank= */ true);
     private static final StopServer STOP = new StopServer(SERVER, Role.SERVER);
     private static final UpgradeServer UPGRADE = new UpgradeServer(
-            SERVER, Role.SERVER, new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15), /* usesFeatureFlag= */ false);
+            SERVER,
+            Role.SERVER,
+            new ServerVersion(2, 10, 27),
+            new ServerVersion(2, 12, 15),
+            /* usesFeatureFlag= */ false);
     private static final RestartServer RESTART = new RestartServer(SERVER, Role.SERVER);
 
     @TempDir

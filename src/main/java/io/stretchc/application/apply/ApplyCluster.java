@@ -149,7 +149,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         try {
             ClusterConnectionSettings cached = credentials;
             if (cached == null) {
-                cached = connection.findLogins(console, topology);
+                cached = connection.findCredentials(console, topology);
                 credentials = cached;
             }
             return cached;
@@ -191,11 +191,12 @@ final class ApplyCluster implements Cluster, AutoCloseable {
 
     @Override
     public Call.Reply restore(RestoreStream action, Sending sending) throws QueryFault {
-        ConnectionSettings login = credentials().accounts().get(action.stream().account());
-        if (login == null) {
+        ConnectionSettings settings =
+                credentials().accounts().get(action.stream().account());
+        if (settings == null) {
             return Call.Reply.permanentFailure("there is no login to its account");
         }
-        try (var transfer = JnatsTransfer.connect(login, accounts().greetings(login))) {
+        try (var transfer = JnatsTransfer.connect(settings, accounts().greetings(settings))) {
             return backups.restore(action, transfer, sending);
         }
     }

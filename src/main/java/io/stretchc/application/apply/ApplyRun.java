@@ -194,7 +194,7 @@ public final class ApplyRun {
     private ClusterSnapshot lockAndObserve(LiveTopology topology, ApplyCluster cluster)
             throws ApplyFailure, QueryFault, CredentialsException {
         var splitBrain = new SplitBrainPreflight(
-                topology, options.connection().findLogins(console, topology.topology()), console.clock());
+                topology, options.connection().findCredentials(console, topology.topology()), console.clock());
         ClusterSnapshot snapshot = cluster.look();
         if (!options.dryRun() && !options.noLock()) {
             cluster.lock();
@@ -275,7 +275,7 @@ public final class ApplyRun {
     }
 
     private LostServerCheck probeLostServers(LiveTopology topology) throws CredentialsException {
-        return new LostServerCheck(topology, options.connection().findLogins(console, topology.topology()));
+        return new LostServerCheck(topology, options.connection().findCredentials(console, topology.topology()));
     }
 
     /** Refuses while a server that the plan treats as lost responds at its own address, whichever URL was given. */

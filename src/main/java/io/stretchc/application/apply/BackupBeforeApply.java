@@ -33,7 +33,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
      */
     void take(String directory, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
         BackupView result;
-        try (var accounts = new LiveAccounts(connection.findLogins(console, topology))) {
+        try (var accounts = new LiveAccounts(connection.findCredentials(console, topology))) {
             result = new BackupRun(console, directory, PARALLEL_STREAMS, CHUNK_BYTES, WINDOW_BYTES)
                     .backUp(snapshot, accounts, List.of(), List.of());
         } catch (BackupException | CredentialsException e) {

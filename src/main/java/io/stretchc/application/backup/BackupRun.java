@@ -45,7 +45,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
         var lines = new ArrayList<StreamResult>();
         var possible = new ArrayList<StreamState>();
         for (StreamState stream : selected) {
-            Optional<String> obstacle = whyNotPossible(stream, accounts, snapshot);
+            Optional<String> obstacle = findObstacle(stream, accounts, snapshot);
             if (obstacle.isPresent()) {
                 lines.add(new StreamResult(stream.account(), stream.name(), new Outcome.Failed(obstacle.get())));
             } else {
@@ -77,8 +77,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
         return selected;
     }
 
-    private static Optional<String> whyNotPossible(
-            StreamState stream, LiveAccounts accounts, ClusterSnapshot snapshot) {
+    private static Optional<String> findObstacle(StreamState stream, LiveAccounts accounts, ClusterSnapshot snapshot) {
         if (!accounts.hasCredentials(stream.account())) {
             return Optional.of(accounts.describeMissingCredentials(stream.account()));
         }

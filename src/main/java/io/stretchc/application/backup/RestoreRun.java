@@ -87,7 +87,7 @@ public record RestoreRun(
 
     public ExitCode run() throws QueryFault, CredentialsException, BackupException {
         List<BackupSearch.Candidate> candidates = selectBackups();
-        ClusterConnectionSettings credentials = checkOnly ? null : connection.findLogins(console, topology);
+        ClusterConnectionSettings credentials = checkOnly ? null : connection.findCredentials(console, topology);
         var restores = new ArrayList<PendingRestore>();
         boolean anyDamaged = false;
         for (BackupSearch.Candidate candidate : candidates) {

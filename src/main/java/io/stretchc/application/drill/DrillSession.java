@@ -118,7 +118,7 @@ record DrillSession(
     /** Returns direct access to the servers that the lab has now. */
     DrillCluster cluster() throws DrillException {
         LabState state = labState();
-        return new DrillCluster(this, LabAccess.loginsTo(state, state.backbone()));
+        return new DrillCluster(this, LabAccess.connectionSettingsFor(state, state.backbone()));
     }
 
     /** Writes a topology with a change in the target site, and uses it from now on. */

@@ -135,7 +135,7 @@ public record ImportRun(Console console) {
 
     private ClusterSnapshot observe(Connection connection, @Nullable String cluster)
             throws QueryFault, CredentialsException {
-        try (var live = LiveCluster.connect(console.clock(), connection.findLogins(console, null))) {
+        try (var live = LiveCluster.connect(console.clock(), connection.findCredentials(console, null))) {
             return live.observe(new ExpectedCluster(cluster, new TreeMap<>()));
         }
     }

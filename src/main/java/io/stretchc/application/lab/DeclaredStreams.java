@@ -31,7 +31,7 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
             return true;
         }
         boolean allExist = true;
-        try (var live = LiveCluster.connect(console.clock(), LabAccess.loginsTo(lab, lab.backbone()))) {
+        try (var live = LiveCluster.connect(console.clock(), LabAccess.connectionSettingsFor(lab, lab.backbone()))) {
             for (StreamSpec stream : streams) {
                 Optional<String> failure = createWithRetries(live, stream);
                 if (failure.isPresent()) {

@@ -43,7 +43,7 @@ public final class LabAccess implements LocalCluster {
     }
 
     /** Returns the credentials for a cluster of a lab, with the addresses of its servers and running standbys. */
-    public static ClusterConnectionSettings loginsTo(LabState lab, LabState.Cluster cluster) {
+    public static ClusterConnectionSettings connectionSettingsFor(LabState lab, LabState.Cluster cluster) {
         Set<LocalServer> running = Processes.findRunning(lab.servers()).keySet();
         List<String> urls = lab.servers().stream()
                 .filter(server -> server.cluster().equals(cluster.name()))
@@ -79,11 +79,11 @@ public final class LabAccess implements LocalCluster {
     }
 
     @Override
-    public ClusterConnectionSettings logins(Collection<String> plannedAccounts) {
+    public ClusterConnectionSettings credentials(Collection<String> plannedAccounts) {
         LabState.Cluster backbone = lab.backbone();
         var accounts = new TreeSet<>(backbone.accounts());
         accounts.addAll(plannedAccounts);
-        return loginsTo(
+        return connectionSettingsFor(
                 lab,
                 new LabState.Cluster(
                         backbone.name(), backbone.userPrefix(), backbone.systemAccount(), List.copyOf(accounts)));

@@ -169,7 +169,7 @@ public final class Readiness {
     }
 
     private Observation observe(LabState.Cluster cluster, List<LocalServer> servers) {
-        try (var live = LiveCluster.connect(console.clock(), LabAccess.loginsTo(lab.state(), cluster))) {
+        try (var live = LiveCluster.connect(console.clock(), LabAccess.connectionSettingsFor(lab.state(), cluster))) {
             ClusterSnapshot snapshot = live.observe(expected(cluster, servers), timeouts);
             return evaluate(snapshot, servers.stream().map(LocalServer::name).toList());
         } catch (QueryFault e) {

@@ -191,7 +191,7 @@ public final class PlanCreator {
                 ? LiveTopology.load(request.file(), console, request.connection())
                 : LiveTopology.load(request.file(), console);
         LostServerCheck lostServers = isLive
-                ? new LostServerCheck(topology, request.connection().findLogins(console, topology.topology()))
+                ? new LostServerCheck(topology, request.connection().findCredentials(console, topology.topology()))
                 : null;
         PlanInput input = readInput(topology, technique);
         if (backups != null) {

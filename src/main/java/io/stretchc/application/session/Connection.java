@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection options of a command, named as in the nats CLI. {@link LoginSearch} turns them into credentials.
+ * The connection options of a command, named as in the nats CLI. {@link CredentialsSearch} turns them into credentials.
  *
  * @param options the values of the options that were given
  * @param tlsFirst whether the TLS handshake comes before the server's INFO
@@ -71,18 +71,19 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     }
 
     /** Finds the credentials for the system account, and for as many other accounts as possible. */
-    public ClusterConnectionSettings findLogins(Console console, @Nullable ResolvedTopology topology)
+    public ClusterConnectionSettings findCredentials(Console console, @Nullable ResolvedTopology topology)
             throws CredentialsException {
         console.waits("the answers of the servers");
-        ClusterConnectionSettings logins =
-                new LoginSearch(this, console.environment(), topology).find(findLocalCluster(console, topology));
+        ClusterConnectionSettings credentials =
+                new CredentialsSearch(this, console.environment(), topology).find(findLocalCluster(console, topology));
         // Login.toString() shows the addresses and the kind of credentials, but no secret.
-        LOG.debug("System account: {}, from {}", logins.system(), logins.origin());
-        logins.accounts().forEach((account, login) -> LOG.debug("Account {}: {}", account, login));
-        logins.missingCredentialHints()
+        LOG.debug("System account: {}, from {}", credentials.system(), credentials.origin());
+        credentials.accounts().forEach((account, login) -> LOG.debug("Account {}: {}", account, login));
+        credentials
+                .missingCredentialHints()
                 .keySet()
                 .forEach(account -> LOG.debug("Account {}: no credentials found", account));
-        return logins;
+        return credentials;
     }
 
     /**
@@ -112,6 +113,6 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     }
 
     private boolean isExplicit(Console console) {
-        return new LoginSearch(this, console.environment(), null).isExplicit();
+        return new CredentialsSearch(this, console.environment(), null).isExplicit();
     }
 }

@@ -24,45 +24,46 @@ import java.util.concurrent.ExecutorService;
 public final class LiveAccounts implements Accounts, AutoCloseable {
     private static final int MAX_CONCURRENT_CONNECTS = 8;
 
-    private final ClusterConnectionSettings logins;
+    private final ClusterConnectionSettings credentials;
     private final TreeMap<String, CompletableFuture<ClusterQuery>> queries = new TreeMap<>();
     private final TreeMap<String, Transfer> transfers = new TreeMap<>();
     private final Map<List<String>, Greetings> greetingsByUrls = new HashMap<>();
 
-    public LiveAccounts(ClusterConnectionSettings logins) {
-        this.logins = logins;
+    public LiveAccounts(ClusterConnectionSettings credentials) {
+        this.credentials = credentials;
     }
 
     public boolean hasCredentials(String account) {
-        return logins.accounts().containsKey(account);
+        return credentials.accounts().containsKey(account);
     }
 
     /**
      * Returns the INFO greetings at the addresses of a login. Logins with the same addresses share them, so that an
      * unreachable address costs its timeout only once.
      */
-    public synchronized Greetings greetings(ConnectionSettings login) {
-        return greetingsByUrls.computeIfAbsent(login.urls(), Greetings::collect);
+    public synchronized Greetings greetings(ConnectionSettings settings) {
+        return greetingsByUrls.computeIfAbsent(settings.urls(), Greetings::collect);
     }
 
     /** Starts to connect to these accounts concurrently, and returns at once. */
     public synchronized void open(Collection<String> accounts) {
         ExecutorService threads = Threads.pool("account", MAX_CONCURRENT_CONNECTS);
         for (String account : accounts) {
-            ConnectionSettings login = logins.accounts().get(account);
-            if (login != null && !queries.containsKey(account)) {
+            ConnectionSettings settings = credentials.accounts().get(account);
+            if (settings != null && !queries.containsKey(account)) {
                 var query = new CompletableFuture<ClusterQuery>();
                 queries.put(account, query);
-                Greetings greetings = greetings(login);
-                threads.execute(() -> connect(login, greetings, query));
+                Greetings greetings = greetings(settings);
+                threads.execute(() -> connect(settings, greetings, query));
             }
         }
         threads.shutdown(); // submitted tasks still run
     }
 
-    private static void connect(ConnectionSettings login, Greetings greetings, CompletableFuture<ClusterQuery> query) {
+    private static void connect(
+            ConnectionSettings settings, Greetings greetings, CompletableFuture<ClusterQuery> query) {
         try {
-            ClusterQuery connection = JnatsQuery.connect(login, greetings);
+            ClusterQuery connection = JnatsQuery.connect(settings, greetings);
             if (!query.complete(connection)) {
                 connection.close();
             }
@@ -76,7 +77,8 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         return Messages.format(
                 "There is no login to the account `%s`: %s, or give `--account-context %s=NAME`.",
                 account,
-                logins.missingCredentialHints()
+                credentials
+                        .missingCredentialHints()
                         .getOrDefault(account, "name a context at one of its users in the topology"),
                 Messages.sanitize(account));
     }
@@ -84,7 +86,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     /** Returns the connection to an account. After a failure, the next call connects again. */
     @Override
     public ClusterQuery query(String account) throws QueryFault {
-        requireLogin(account);
+        requireCredentials(account);
         CompletableFuture<ClusterQuery> query;
         synchronized (this) {
             open(List.of(account));
@@ -106,19 +108,19 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     public synchronized Transfer transfer(String account) throws QueryFault {
         Transfer transfer = transfers.get(account);
         if (transfer == null) {
-            ConnectionSettings login = requireLogin(account);
-            transfer = JnatsTransfer.connect(login, greetings(login));
+            ConnectionSettings settings = requireCredentials(account);
+            transfer = JnatsTransfer.connect(settings, greetings(settings));
             transfers.put(account, transfer);
         }
         return transfer;
     }
 
-    private ConnectionSettings requireLogin(String account) throws QueryFault {
-        ConnectionSettings login = logins.accounts().get(account);
-        if (login == null) {
+    private ConnectionSettings requireCredentials(String account) throws QueryFault {
+        ConnectionSettings settings = credentials.accounts().get(account);
+        if (settings == null) {
             throw QueryFault.login(describeMissingCredentials(account));
         }
-        return login;
+        return settings;
     }
 
     @Override

@@ -40,20 +40,20 @@ public final class LiveCluster implements AutoCloseable {
     }
 
     /** Connects to all accounts at the same time. */
-    public static LiveCluster connect(Clock clock, ClusterConnectionSettings logins) throws QueryFault {
-        var connections = new LiveAccounts(logins);
-        connections.open(logins.accounts().keySet());
+    public static LiveCluster connect(Clock clock, ClusterConnectionSettings credentials) throws QueryFault {
+        var connections = new LiveAccounts(credentials);
+        connections.open(credentials.accounts().keySet());
         LiveCluster live;
         try {
             live = new LiveCluster(
-                    JnatsQuery.connectToSystemAccount(logins, connections.greetings(logins.system())),
+                    JnatsQuery.connectToSystemAccount(credentials, connections.greetings(credentials.system())),
                     connections,
                     clock);
         } catch (QueryFault e) {
             connections.close();
             throw e;
         }
-        for (String account : logins.accounts().keySet()) {
+        for (String account : credentials.accounts().keySet()) {
             try {
                 live.accounts.put(account, connections.query(account));
             } catch (QueryFault e) {

@@ -64,14 +64,14 @@ public final class LiveSource implements AutoCloseable {
     }
 
     private Survey connectAndSurvey() throws QueryFault, CredentialsException {
-        ClusterConnectionSettings logins = connection.findLogins(console, topology);
-        if (logins.system().credentials() instanceof Credentials.UserJwt jwt) {
+        ClusterConnectionSettings credentials = connection.findCredentials(console, topology);
+        if (credentials.system().credentials() instanceof Credentials.UserJwt jwt) {
             jwt.expiryWarning(console.clock().now()).ifPresent(console::say);
         }
-        var search =
-                new PartitionSearch(topology, connection.findLocalCluster(console, topology), logins, console.clock());
+        var search = new PartitionSearch(
+                topology, connection.findLocalCluster(console, topology), credentials, console.clock());
         Greetings others = search.probeOthers(); // the wait for a dead site passes while the cluster is observed
-        LiveCluster cluster = LiveCluster.connect(console.clock(), logins);
+        LiveCluster cluster = LiveCluster.connect(console.clock(), credentials);
         session = new Session(cluster, search);
         return search.completeSurvey(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, () -> others);
     }

@@ -32,7 +32,7 @@ public interface LocalCluster {
      *
      * @param plannedAccounts further accounts, which a pending topology change will create
      */
-    ClusterConnectionSettings logins(Collection<String> plannedAccounts);
+    ClusterConnectionSettings credentials(Collection<String> plannedAccounts);
 
     /** Returns the text of a configuration file as the servers see it, with the password variable substituted. */
     String substitutePassword(String configuration);

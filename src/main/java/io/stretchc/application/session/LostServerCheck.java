@@ -32,13 +32,13 @@ public final class LostServerCheck {
     /**
      * Starts to probe, so that the timeout for a dead site passes while the cluster is observed.
      *
-     * @param logins the credentials for the cluster; the servers at their addresses may advertise further addresses
+     * @param credentials the credentials for the cluster; the servers at their addresses may advertise further addresses
      */
-    public LostServerCheck(LiveTopology topology, ClusterConnectionSettings logins) {
+    public LostServerCheck(LiveTopology topology, ClusterConnectionSettings credentials) {
         this.addresses = addresses(topology);
         var urls = new TreeSet<String>();
         addresses.forEach(p -> urls.add(p.url()));
-        urls.addAll(logins.system().urls());
+        urls.addAll(credentials.system().urls());
         this.probes = Greetings.collect(List.copyOf(urls));
     }
 

@@ -33,16 +33,16 @@ import org.slf4j.LoggerFactory;
 final class PartitionSearch {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionSearch.class);
     private final ResolvedTopology topology;
-    private final ClusterConnectionSettings logins;
+    private final ClusterConnectionSettings credentials;
     private final Clock clock;
 
     /** The client addresses of all servers and standby servers; in a lab, those of the lab. */
     private final List<String> declaredUrls;
 
     PartitionSearch(
-            ResolvedTopology topology, Optional<LocalCluster> lab, ClusterConnectionSettings logins, Clock clock) {
+            ResolvedTopology topology, Optional<LocalCluster> lab, ClusterConnectionSettings credentials, Clock clock) {
         this.topology = topology;
-        this.logins = logins;
+        this.credentials = credentials;
         this.clock = clock;
         ClusterModel cluster = topology.backbone();
         this.declaredUrls = lab.map(l -> l.servers().stream()
@@ -55,7 +55,7 @@ final class PartitionSearch {
 
     /** Begins to probe the addresses of the credentials. */
     Greetings probeGiven() {
-        return Greetings.collect(logins.system().urls());
+        return Greetings.collect(credentials.system().urls());
     }
 
     /** Begins to probe the addresses that only the topology names. */
@@ -117,7 +117,7 @@ final class PartitionSearch {
     private boolean mayHideServer(Greeting greeting, Partition observed) {
         ClusterModel cluster = topology.backbone();
         return greeting.isHanging()
-                && logins.system().tls().tlsFirst()
+                && credentials.system().tls().tlsFirst()
                 && cluster.all()
                         .filter(s -> withoutScheme(cluster.clientUrl(s)).equals(withoutScheme(greeting.url())))
                         .noneMatch(s -> isPresentIn(observed, s));
@@ -140,28 +140,32 @@ final class PartitionSearch {
 
     /** Waits for all probes only with TLS first, since it takes a timeout to learn that a server sends no greeting. */
     private List<Greeting> awaitGreetings(Greetings greetings) {
-        return logins.system().tls().tlsFirst() ? greetings.awaitAll() : greetings.awaitRetransmitted();
+        return credentials.system().tls().tlsFirst() ? greetings.awaitAll() : greetings.awaitRetransmitted();
     }
 
     private Partition observeAt(String url) throws QueryFault {
         var accounts = new TreeMap<String, ConnectionSettings>();
-        logins.accounts().forEach((name, login) -> accounts.put(name, loginAt(url, login)));
-        var loginsAtUrl = new ClusterConnectionSettings(
-                loginAt(url, logins.system()), accounts, logins.missingCredentialHints(), logins.origin());
-        try (var live = LiveCluster.connect(clock, loginsAtUrl)) {
+        credentials.accounts().forEach((name, settings) -> accounts.put(name, settingsForUrl(url, settings)));
+        var credentialsAtUrl = new ClusterConnectionSettings(
+                settingsForUrl(url, credentials.system()),
+                accounts,
+                credentials.missingCredentialHints(),
+                credentials.origin());
+        try (var live = LiveCluster.connect(clock, credentialsAtUrl)) {
             return new Partition(live.observe(LiveCluster.expected(topology)));
         }
     }
 
     /** Moves a login to one address. {@code --tls-name} applies only to the addresses that it was given with. */
-    private ConnectionSettings loginAt(String url, ConnectionSettings login) {
-        TlsFiles tls = login.tls();
-        return login.withUrls(List.of(url))
+    private ConnectionSettings settingsForUrl(String url, ConnectionSettings settings) {
+        TlsFiles tls = settings.tls();
+        return settings.withUrls(List.of(url))
                 .with(isGiven(url) ? tls : new TlsFiles(tls.ca(), tls.cert(), tls.key(), null, tls.tlsFirst()));
     }
 
     private boolean isGiven(String url) {
-        return logins.system().urls().stream().anyMatch(u -> withoutScheme(u).equals(withoutScheme(url)));
+        return credentials.system().urls().stream()
+                .anyMatch(u -> withoutScheme(u).equals(withoutScheme(url)));
     }
 
     private static String withoutScheme(String url) {

@@ -59,10 +59,10 @@ public final class RequiredCredentials {
         if (account == null) {
             return Optional.empty();
         }
-        if (TopologyLogins.acceptsAnonymous(cluster, account)) {
+        if (TopologyCredentials.acceptsAnonymous(cluster, account)) {
             return Optional.of("none, it accepts clients without credentials");
         }
-        return TopologyLogins.candidates(account).stream()
+        return TopologyCredentials.candidates(account).stream()
                 .flatMap(user -> describeSource(user).stream())
                 .findFirst();
     }

@@ -14,8 +14,8 @@ public final class SplitBrainPreflight {
     private final Greetings others;
 
     /** Begins to probe all addresses, so that the wait for a dead site passes while the cluster is observed. */
-    public SplitBrainPreflight(LiveTopology topology, ClusterConnectionSettings logins, Clock clock) {
-        search = new PartitionSearch(topology.topology(), topology.localCluster(), logins, clock);
+    public SplitBrainPreflight(LiveTopology topology, ClusterConnectionSettings credentials, Clock clock) {
+        search = new PartitionSearch(topology.topology(), topology.localCluster(), credentials, clock);
         given = search.probeGiven();
         others = search.probeOthers();
     }

@@ -322,7 +322,7 @@ public final class ChangePlanner {
         List<StreamsAtRisk> risks = StreamsAtRisk.of(snapshot, target, changes);
         if (!risks.isEmpty()) {
             return risks.stream()
-                    .map(risk -> new Refusal(Refusal.Reason.CHANGE, risk.sentence(), risk.remedy()))
+                    .map(risk -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, risk.sentence(), risk.remedy()))
                     .toList();
         }
         var obstacles = new ArrayList<>(TopologyComparison.findRolloutObstacles(changes));
@@ -332,7 +332,7 @@ public final class ChangePlanner {
                     .ifPresent(former -> obstacles.add(describeAddressConflict(change.name(), former)));
         }
         return obstacles.stream()
-                .map(obstacle -> new Refusal(Refusal.Reason.CHANGE, obstacle, ""))
+                .map(obstacle -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, obstacle, ""))
                 .toList();
     }
 

@@ -23,7 +23,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         var slowServers = new ArrayList<>(inputs.membership().partiallyObserved());
         slowServers.removeAll(inputs.serversWith(ProblemKind.ROUTE_MISSING));
         if (!slowServers.isEmpty()) {
-            addCheckAgainStep(CensusText.describePartiallyObserved(slowServers)
+            addCheckAgainStep(ReachabilityText.describePartiallyObserved(slowServers)
                     + " Change nothing on this ground. Look again, best on a machine near the servers:");
         }
         addDataProtectionSteps();

@@ -45,7 +45,7 @@ final class MetaChecks {
         if (claims.isEmpty()) {
             findings.addMetaGroupProblem(IV101, META_LEADERLESS, claims, "No server claims to be the leader.");
         } else if (claims.size() > 1) {
-            findings.addMetaGroupProblem(IV101, META_SPLIT, claims, "%s%s.", CensusText.CLAIMS, claims);
+            findings.addMetaGroupProblem(IV101, META_SPLIT, claims, "%s%s.", ReachabilityText.CLAIMS, claims);
         }
         ServerName leader = context.snapshot().meta().now().leader();
         if (leader == null) {

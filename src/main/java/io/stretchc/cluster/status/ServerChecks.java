@@ -57,11 +57,11 @@ final class ServerChecks {
     static void checkPresence(CheckContext context, FindingCollector findings) {
         MembershipView membership = context.membership();
         Census census = context.census();
-        findings.addProblemOfServers(IV106, DUPLICATE_SERVER, census.duplicates(), CensusText.DUPLICATES);
-        findings.addProblemOfServers(IV106, SERVER_PARTITIONED, census.partitioned(), CensusText.PARTITIONED);
-        findings.addProblemOfServers(IV106, SERVER_UNKNOWN, census.undeclared(), CensusText.UNDECLARED);
+        findings.addProblemOfServers(IV106, DUPLICATE_SERVER, census.duplicates(), ReachabilityText.DUPLICATES);
+        findings.addProblemOfServers(IV106, SERVER_PARTITIONED, census.partitioned(), ReachabilityText.PARTITIONED);
+        findings.addProblemOfServers(IV106, SERVER_UNKNOWN, census.undeclared(), ReachabilityText.UNDECLARED);
         membership.responding().forEach(s -> checkRenamed(membership, s, findings));
-        findings.addProblemOfServers(IV106, SERVER_UNREACHABLE, membership.unreachable(), CensusText.MISSING);
+        findings.addProblemOfServers(IV106, SERVER_UNREACHABLE, membership.unreachable(), ReachabilityText.MISSING);
         List<ServerName> standbys = names(membership.runningStandbys());
         findings.addProblemOfServers(
                 IV106, STANDBY_RUNNING, standbys, "These reserves (arbiters, stand-ins or replacements) are running: ");
@@ -82,7 +82,7 @@ final class ServerChecks {
                 IV106, JETSTREAM_OFF, removed, "JetStream is off, as after a removal from the meta group, on");
         if (context.isPartiallyObserved()) {
             findings.addUnknown(
-                    IV106, SERVERS, "%s", CensusText.describePartiallyObserved(membership.partiallyObserved()));
+                    IV106, SERVERS, "%s", ReachabilityText.describePartiallyObserved(membership.partiallyObserved()));
         }
     }
 
@@ -115,7 +115,7 @@ final class ServerChecks {
                     SERVERS,
                     List.of(),
                     "%s",
-                    CensusText.describeUnsupportedVersion(unsupported));
+                    ReachabilityText.describeUnsupportedVersion(unsupported));
         }
         if (declared == null) {
             findings.addUnknown(IV107, SERVERS, "The topology declares no nats-server version.");

@@ -51,9 +51,9 @@ record StateFile(Path file) {
         }
     }
 
-    private LocalServerException unusable(String why) {
+    private LocalServerException unusable(String reason) {
         return LocalServerException.refused(
-                "The state of the lab, " + file + ", is not usable: " + why + ". `stretchc lab down --lab "
+                "The state of the lab, " + file + ", is not usable: " + reason + ". `stretchc lab down --lab "
                         + Objects.requireNonNull(file.getParent()).getFileName()
                         + "` ends its processes and deletes it.");
     }

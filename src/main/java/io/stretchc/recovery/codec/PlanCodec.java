@@ -211,7 +211,7 @@ public final class PlanCodec {
                 + " the state that the cluster is in.");
     }
 
-    private static Reading bad(String why) {
-        return new Reading.Bad("This is not a valid plan: " + why + ". Make a new one with `stretchc plan`.");
+    private static Reading bad(String reason) {
+        return new Reading.Bad("This is not a valid plan: " + reason + ". Make a new one with `stretchc plan`.");
     }
 }

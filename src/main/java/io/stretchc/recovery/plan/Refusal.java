@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public record Refusal(Reason reason, String problem, String remedy, List<ServerName> serversWithoutStandIn) {
     private static final Pattern COMMAND = Pattern.compile("`(stretchc (?:plan|status)(?: [^`]*)?)`");
 
-    public Refusal(Reason reason, String sentence, String wayOut) {
-        this(reason, sentence, wayOut, List.of());
+    public Refusal(Reason reason, String problem, String remedy) {
+        this(reason, problem, remedy, List.of());
     }
 
     /**
@@ -61,19 +61,19 @@ public record Refusal(Reason reason, String problem, String remedy, List<ServerN
         /** The snapshot is of another cluster, or of more than one. */
         OTHER_CLUSTER,
         /** More than one server claims to be the leader. */
-        SPLIT,
+        SPLIT_BRAIN,
         /** A server that was declared lost is running. */
-        LOST_ANSWERS,
+        LOST_SERVER_RUNNING,
         /** An earlier failover, move or change must be finished first. */
         UNFINISHED,
         /** A server that must rejoin is not in the required state. */
-        NOT_BACK,
+        NOT_READY_TO_REJOIN,
         /**
          * It is unknown which servers are members, which process has a name, or when a server read its configuration.
          */
         MEMBERS_UNCLEAR,
         /** A running server is not declared in the topology. */
-        STRANGER,
+        UNDECLARED_SERVER,
         /** The versions are too old, or cannot be reached from those that run. */
         VERSIONS,
         /** The servers run versions that need different procedures. */
@@ -81,32 +81,32 @@ public record Refusal(Reason reason, String problem, String remedy, List<ServerN
         /** The technique does not work on this version, or not for this scenario. */
         TECHNIQUE,
         /** Arbiters, stand-ins or replacements are missing in the topology. */
-        RESERVES_MISSING,
+        STANDBYS_MISSING,
         /** A member has disabled its JetStream, but still has its data. */
-        SWITCHED_OFF,
+        JETSTREAM_DISABLED,
         /** Servers store streams that their version refuses to serve. */
         NOT_SERVED,
         /** The plan needs servers that are unreachable. */
         SURVIVORS_MISSING,
         /** Too few servers can take over a stream, or the votes of drained servers. */
-        NOWHERE_TO_GO,
+        TOO_FEW_SERVERS,
         /** The servers to which a stream must move have too little storage. */
-        NO_ROOM,
+        INSUFFICIENT_STORAGE,
         /** The leader of a stream lacks messages that a follower has. */
         LEADER_BEHIND,
         /** There is no meta leader, and the scenario needs one. */
         NO_LEADER,
         /** The snapshot contains something that no nats-server can have. */
-        NOT_BELIEVABLE,
+        INCONSISTENT_SNAPSHOT,
         /** All servers of a site are unreachable, which needs a failover. */
-        WHOLE_SITE,
+        SITE_UNREACHABLE,
         /** There is no such stream. */
         UNKNOWN_STREAM,
         /** The topology has no such server. */
         UNKNOWN_SERVER,
         /** The simulator found that the present state does not meet a precondition of the plan. */
-        UNPROVED,
+        PRECONDITION_UNMET,
         /** A running cluster cannot take the change of the topology. */
-        CHANGE
+        UNSUPPORTED_CHANGE
     }
 }

@@ -75,6 +75,6 @@ public final class PlanVerifier {
         String problem = "The plan to " + Messages.quote(plan.scenario().title())
                 + " could not be carried out to its end: " + Messages.sanitizeSentence(violation.sentence()) + ". "
                 + cause.problem();
-        return new Refusal(Refusal.Reason.UNPROVED, problem, cause.remedy());
+        return new Refusal(Refusal.Reason.PRECONDITION_UNMET, problem, cause.remedy());
     }
 }

@@ -57,7 +57,7 @@ final class ConnectionTest {
                 Terminal.NONE,
                 LocalClusters.NONE,
                 NO_CLOCK);
-        return Connection.NONE.findLogins(console, null).system();
+        return Connection.NONE.findCredentials(console, null).system();
     }
 
     /** The user has a context; only the variable with its password is not set. */
@@ -68,13 +68,13 @@ final class ConnectionTest {
         var environment = new TreeMap<>(Map.of("HOME", home.toString(), "NATS_ADMIN", "a"));
 
         ClusterConnectionSettings logins =
-                new LoginSearch(Connection.NONE, environment, topology).find(Optional.empty());
+                new CredentialsSearch(Connection.NONE, environment, topology).find(Optional.empty());
 
         assertThatThrownBy(() -> new LiveAccounts(logins).query("APP"))
                 .hasMessage("There is no login to the account `APP`: set NATS_APP to the password of user app, or give"
                         + " `--account-context APP=NAME`.");
         environment.put("NATS_APP", "b");
-        assertThat(new LoginSearch(Connection.NONE, environment, topology)
+        assertThat(new CredentialsSearch(Connection.NONE, environment, topology)
                         .find(Optional.empty())
                         .missingCredentialHints())
                 .isEmpty();
@@ -95,7 +95,7 @@ final class ConnectionTest {
     private ClusterConnectionSettings loginsWithoutContexts(Map<String, String> variables) throws Exception {
         var environment = new TreeMap<>(variables);
         environment.put("HOME", home.toString());
-        return new LoginSearch(Connection.NONE, environment, Topologies.resolve(WITHOUT_CONTEXTS))
+        return new CredentialsSearch(Connection.NONE, environment, Topologies.resolve(WITHOUT_CONTEXTS))
                 .find(Optional.empty());
     }
 

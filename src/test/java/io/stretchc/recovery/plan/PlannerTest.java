@@ -232,8 +232,8 @@ class PlannerTest {
     void recoveryIsRefusedIfServerOfLostSiteIsReachable() {
         World world = LostSite.of("2.10.27").started("us_2");
 
-        assertThat(reasons(world, RECOVER)).containsExactly(Reason.LOST_ANSWERS);
-        assertThat(reasons(world, BRIDGE)).containsExactly(Reason.LOST_ANSWERS);
+        assertThat(reasons(world, RECOVER)).containsExactly(Reason.LOST_SERVER_RUNNING);
+        assertThat(reasons(world, BRIDGE)).containsExactly(Reason.LOST_SERVER_RUNNING);
     }
 
     @Test
@@ -242,14 +242,14 @@ class PlannerTest {
                 LostSite.refused(LostSite.result(LostSite.of("2.12.15"), World.TOPOLOGY, RECOVER, null));
 
         assertThat(refusals).singleElement().satisfies(r -> {
-            assertThat(r.reason()).isEqualTo(Reason.RESERVES_MISSING);
+            assertThat(r.reason()).isEqualTo(Reason.STANDBYS_MISSING);
             assertThat(r.serversWithoutStandIn()).extracting(ServerName::text).containsExactly("us_1", "us_2", "us_3");
             assertThat(r.problem()).contains("`us_1`, `us_2`, `us_3`");
             assertThat(r.remedy()).contains("stretchc arbiter TOPOLOGY --site emea");
         });
         assertThat(LostSite.refused(LostSite.result(LostSite.of("2.12.8"), World.TOPOLOGY, RECOVER, null)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.reason()).isEqualTo(Reason.RESERVES_MISSING));
+                .satisfies(r -> assertThat(r.reason()).isEqualTo(Reason.STANDBYS_MISSING));
     }
 
     @Test
@@ -294,7 +294,7 @@ class PlannerTest {
     @Test
     void twoMetaLeadersAreRefusedAsSplit() {
         assertThat(reasons(LostSite.of("2.10.27").claimedBy("emea_1", "emea_2"), RECOVER))
-                .containsExactly(Reason.SPLIT);
+                .containsExactly(Reason.SPLIT_BRAIN);
     }
 
     @Test

@@ -169,7 +169,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         int candidates = placements.candidates(stream.tags()).size();
         if (candidates < finalReplicas(stream) && !peersToLeave(stream).isEmpty()) {
             String others = candidates == 0 ? "no other server has" : "only " + candidates + " others have";
-            findings.refuse(Reason.NOWHERE_TO_GO, """
+            findings.refuse(Reason.TOO_FEW_SERVERS, """
                     The %s has a replica on %s that must move, and %s the tags %s of its placement.
 
                     Give another server these tags in the topology, or declare the stream with another
@@ -182,7 +182,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         List<String> tags = placements.homeTags(stream);
         int candidates = placements.candidates(tags).size();
         if (change.partial() && candidates < replicas && isInScope(stream)) {
-            findings.refuse(Reason.NOWHERE_TO_GO, """
+            findings.refuse(Reason.TOO_FEW_SERVERS, """
                     The %s needs %s servers with the tags %s, and %s [has|have] them after this part of the change.
 
                     Add `--target` for the servers that get these tags, or plan the whole change.""", stream.label(), replicas, tags, candidates);

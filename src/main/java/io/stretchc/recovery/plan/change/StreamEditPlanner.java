@@ -80,7 +80,8 @@ final class StreamEditPlanner {
         String upgradeAdvice = newerVersionAccepts
                 ? ", or upgrade first: `stretchc explain --versions` lists the versions that make it"
                 : "";
-        return Refusal.of(Reason.CHANGE, """
+        return Refusal.of(
+                Reason.UNSUPPORTED_CHANGE, """
                     The stream `%s` cannot be changed as declared: %s. nats-server %sdoes not make this change to an existing
                     stream.
 
@@ -89,7 +90,7 @@ final class StreamEditPlanner {
     }
 
     private Refusal refuseIncompatible(String conflict) {
-        return Refusal.of(Reason.CHANGE, """
+        return Refusal.of(Reason.UNSUPPORTED_CHANGE, """
                     The stream `%s` cannot be changed as declared: %s.
 
                     Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), conflict, ShellWord.quote(stream.name()));

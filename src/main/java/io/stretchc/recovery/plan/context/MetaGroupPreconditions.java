@@ -39,7 +39,7 @@ final class MetaGroupPreconditions {
         if (disabled.isEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.SWITCHED_OFF, """
+        return List.of(Refusal.of(Reason.JETSTREAM_DISABLED, """
                     The meta group counts %s, but JetStream is off there, as with a full disk.
 
                     Look at the log (`DISABLED`) and the disk of the server, make room, and restart it with its store. If
@@ -59,7 +59,7 @@ final class MetaGroupPreconditions {
             alternative = " If only " + Messages.quoteAll(unreachable) + " should be given up: "
                     + SuggestedCommands.plan("--lost", List.of(FailureScope.encode(unreachable))) + ".";
         }
-        return List.of(Refusal.of(Reason.LOST_ANSWERS, """
+        return List.of(Refusal.of(Reason.LOST_SERVER_RUNNING, """
                     The site `%s` was called lost, but these servers answer: %s.
 
                     If the site is back, nothing needs to be forced: see `stretchc status`. If it is to be given up, stop its
@@ -70,7 +70,7 @@ final class MetaGroupPreconditions {
     List<Refusal> checkNoEntireSiteIsDown() {
         return context.topology().sites().stream()
                 .filter(this::isDown)
-                .map(site -> Refusal.of(Reason.WHOLE_SITE, """
+                .map(site -> Refusal.of(Reason.SITE_UNREACHABLE, """
                     No server of the site `%s` answers, so this is the loss of a site.
 
                     %s""", site.name(), describeFailoverOptions(site)))

@@ -46,7 +46,7 @@ public final class MoveCapacity {
                 .max()
                 .orElse(0);
         return Optional.of(Refusal.of(
-                Reason.NO_ROOM,
+                Reason.INSUFFICIENT_STORAGE,
                 """
                     The %s is to move to %s and needs %s bytes there, but %s [has|have] no room: %s bytes would be needed in all, %s more
                     than `max_file_store` allows.

@@ -122,7 +122,7 @@ public record QuorumChoice(
             int available = arbiters.size();
             if (available < needed) {
                 return refused(Refusal.of(
-                        Reason.RESERVES_MISSING,
+                        Reason.STANDBYS_MISSING,
                         """
                     nats-server %s needs %s empty [server with a new name|servers with new names] for a quorum of %s of %s
                     members; outside the lost site the topology declares %s [arbiter|arbiters].
@@ -202,7 +202,7 @@ public record QuorumChoice(
                             + SuggestedCommands.standInDeclaration(uncovered.get(0))
                             + ". For servers, `stretchc arbiter TOPOLOGY --site " + survivingSiteArgument()
                             + "` shows their configurations.";
-            Refusal refusal = Refusal.of(Reason.RESERVES_MISSING, """
+            Refusal refusal = Refusal.of(Reason.STANDBYS_MISSING, """
                     nats-server %s counts the vote of an empty server only if every member votes, so each of the %s lost members
                     needs a stand-in; outside the lost site, the topology declares none for %s.
 

@@ -68,7 +68,7 @@ final class RejoinPreconditions {
                 ? "Make it a member again: " + SuggestedCommands.plan("readmit", removed)
                         + ". Or stop it, then plan again."
                 : "Stop it, and bring it back under a new name: raise `replacements` of the site.";
-        return List.of(Refusal.of(Reason.NOT_BACK, """
+        return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
                     %s answers with its JetStream off, like a server that was removed.
 
                     %s""", removed, remedy));
@@ -137,7 +137,7 @@ final class RejoinPreconditions {
             return List.of();
         }
         String alternative = SuggestedCommands.planForSite("restore --same-names --site", context);
-        return List.of(Refusal.of(Reason.RESERVES_MISSING, """
+        return List.of(Refusal.of(Reason.STANDBYS_MISSING, """
                     The topology declares no replacement for %s, and a removed name is not admitted again.
 
                     Give the site `replacements: 1` or more in the topology, and compile; or bring the servers back under their
@@ -156,7 +156,7 @@ final class RejoinPreconditions {
         String verb = stillMembers ? "was not" : "was";
         String stopAdvice = stillMembers ? "" : "Stop them. ";
         return List.of(Refusal.of(
-                Reason.LOST_ANSWERS,
+                Reason.LOST_SERVER_RUNNING,
                 """
                     The site `%s` %s given up, and these servers answer: %s.
 
@@ -180,7 +180,7 @@ final class RejoinPreconditions {
         if (undeclared.isEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.NOT_BACK, """
+        return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
                     %s [is a member|are members] that the topology no longer has, so no plan knows the configuration.
 
                     Start [it|them] with the store and the configuration of before, then plan again.""", undeclared));
@@ -204,7 +204,7 @@ final class RejoinPreconditions {
         } else {
             remedy = "Make them members again: " + SuggestedCommands.plan("readmit", removed);
         }
-        return List.of(Refusal.of(Reason.NOT_BACK, """
+        return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
                     The meta group no longer counts %s: %s.
 
                     %s.""", removed, cause, remedy));
@@ -262,7 +262,7 @@ final class RejoinPreconditions {
         if (stopped.isEmpty() || readmission().needsAdmission() || readmission().membersStartEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.NOT_BACK, """
+        return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
                     The meta group still counts %s, which do not answer: members need no readmission.
 
                     Start them with their stores; or, if a store is gone for good, remove the server first: `nats server

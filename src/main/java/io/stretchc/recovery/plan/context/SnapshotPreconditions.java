@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.CensusText;
+import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -88,7 +88,7 @@ final class SnapshotPreconditions {
         if (!census.hasSeveralMetaLeaders()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.SPLIT, """
+        return List.of(Refusal.of(Reason.SPLIT_BRAIN, """
                     More than one server claims to be the meta leader: %s.
 
                     Try again in 20 s. If it stays like this, stop the servers of one side first.""", census.metaLeaderClaims()));
@@ -125,7 +125,7 @@ final class SnapshotPreconditions {
         if (undeclared.isEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.STRANGER, """
+        return List.of(Refusal.of(Reason.UNDECLARED_SERVER, """
                     The cluster has servers that the topology does not declare: %s.
 
                     Use a topology that has them, such as the one before the last change: `git show REV:FILE` prints it. If
@@ -141,7 +141,7 @@ final class SnapshotPreconditions {
                 || running.stream().anyMatch(server -> context.model(server).isPresent())) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.STRANGER, """
+        return List.of(Refusal.of(Reason.UNDECLARED_SERVER, """
                     This change would replace every server at once: the topology declares none of those that run (%s).
 
                     Check that this is the right topology. To replace all servers, add the new ones and apply that; then
@@ -217,6 +217,6 @@ final class SnapshotPreconditions {
                     %s So it is unknown what is left of the streams.
 
                     Try again in some seconds, best on a machine near the servers. Do not restart a server that may hold
-                    the only copy of something.""", CensusText.describePartiallyObserved(partiallyObserved)));
+                    the only copy of something.""", ReachabilityText.describePartiallyObserved(partiallyObserved)));
     }
 }

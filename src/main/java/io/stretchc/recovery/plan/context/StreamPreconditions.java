@@ -26,7 +26,7 @@ final class StreamPreconditions {
         return context.snapshot().streams().stream()
                 .filter(stream -> isInvalidName(stream.name()) || isInvalidName(stream.account()))
                 .limit(1)
-                .map(stream -> Refusal.of(Reason.NOT_BELIEVABLE, """
+                .map(stream -> Refusal.of(Reason.INCONSISTENT_SNAPSHOT, """
                     The snapshot has the stream `%s` of the account `%s`, but no nats-server accepts control
                     characters in a name.
 

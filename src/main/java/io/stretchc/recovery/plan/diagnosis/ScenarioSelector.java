@@ -223,12 +223,13 @@ public final class ScenarioSelector {
 
     /** If a running cluster cannot take the change at all, no other plan makes it possible. */
     private boolean isChangePossible() {
-        return !isChangeRefusedFor(Set.of(Reason.CHANGE));
+        return !isChangeRefusedFor(Set.of(Reason.UNSUPPORTED_CHANGE));
     }
 
     /** A plan that only moves leaders would hide these refusals of the change. */
     private boolean mayRebalance() {
-        return isChangePossible() && !isChangeRefusedFor(Set.of(Reason.NOWHERE_TO_GO, Reason.NO_ROOM, Reason.VERSIONS));
+        return isChangePossible()
+                && !isChangeRefusedFor(Set.of(Reason.TOO_FEW_SERVERS, Reason.INSUFFICIENT_STORAGE, Reason.VERSIONS));
     }
 
     private boolean isUpgradeNext() {

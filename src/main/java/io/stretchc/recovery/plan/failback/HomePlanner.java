@@ -119,7 +119,9 @@ public final class HomePlanner extends AbstractScenarioPlanner {
             obstacles.stream()
                     .limit(MAX_REFUSALS)
                     .forEach(obstacle -> findings.addRefusal(new Refusal(
-                            Reason.NOT_BACK, obstacle, "Start the servers of its placement, then plan again.")));
+                            Reason.NOT_READY_TO_REJOIN,
+                            obstacle,
+                            "Start the servers of its placement, then plan again.")));
         }
     }
 

@@ -96,7 +96,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         Optional<List<String>> interimTags =
                 PlacementSearch.amongSurvivors(context).findDetourTags(stream.tags(), stream.replicas());
         if (interimTags.isEmpty()) {
-            findings.refuse(Reason.NOWHERE_TO_GO, """
+            findings.refuse(Reason.TOO_FEW_SERVERS, """
                     Only stand-ins hold a copy of the %s, and the servers that take their place come empty. There is no other
                     placement from which it could come back.
 
@@ -118,7 +118,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 stream.hasUnnamedPeer() || !finalHosts().containsAll(context.filterUnreachable(stream.peers()));
         if (candidates < stream.replicas()) {
             if (hasLeavingPeer || hasStalePeer) {
-                findings.refuse(Reason.NOWHERE_TO_GO, """
+                findings.refuse(Reason.TOO_FEW_SERVERS, """
                     The %s has replicas on servers that leave, and its placement %s has %s servers for %s replicas when
                     the site is back.
 
@@ -151,7 +151,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (detourTags.isPresent()) {
             detours.put(stream, detourTags.get());
         } else {
-            findings.refuse(Reason.NOWHERE_TO_GO, """
+            findings.refuse(Reason.TOO_FEW_SERVERS, """
                     The %s has a replica on a server that leaves, and its placement is the declared one. There is no other
                     placement from which it could come back.
 

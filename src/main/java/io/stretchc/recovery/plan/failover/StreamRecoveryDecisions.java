@@ -157,7 +157,7 @@ final class StreamRecoveryDecisions {
         } else if (canScaleDown(stream)) {
             scaleDown(stream);
         } else {
-            findings.refuse(Reason.NOWHERE_TO_GO, """
+            findings.refuse(Reason.TOO_FEW_SERVERS, """
                     %s but no fallback of its placement and no surviving site has %s live servers with distinct unique
                     tags that no silent server shares.
 

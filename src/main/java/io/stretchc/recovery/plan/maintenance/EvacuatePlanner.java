@@ -78,7 +78,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 .forEach(arbiters::add);
         if (arbiters.size() < needed) {
             findings.refuse(
-                    Reason.NOWHERE_TO_GO, """
+                    Reason.TOO_FEW_SERVERS, """
                     Without %s, the meta group has %s of %s members, which is no quorum. It takes %s
                     [arbiter|arbiters] in another site, and the topology has %s.
 
@@ -111,7 +111,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         if (fallbackTags.isPresent()) {
             leavingStreams.put(stream, fallbackTags);
         } else {
-            findings.refuse(Reason.NOWHERE_TO_GO, """
+            findings.refuse(Reason.TOO_FEW_SERVERS, """
                     The %s needs %s, and no placement has %s other servers.
 
                     Stop fewer servers at a time, or give its placement a fallback.""", stream.label(), drainedHolders, stream.replicas());

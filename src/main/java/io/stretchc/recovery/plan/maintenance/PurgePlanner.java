@@ -95,12 +95,12 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                     Make %s a member again: `stretchc plan readmit --keep-stores`; or back the stream up and delete it
                     first.""", stream.holders());
         } else if (candidates < stream.replicas()) {
-            refuseForStream(stream, Reason.NOWHERE_TO_GO, """
+            refuseForStream(stream, Reason.TOO_FEW_SERVERS, """
                     and no other server of its placement can take the place: it needs %s, and there are %s (503/10075).
 
                     Give it servers, or another placement: `stretchc plan fallback`.""", stream.replicas(), candidates);
         } else if (canBeChosenAgain(peers)) {
-            refuseForStream(stream, Reason.NOT_BACK, """
+            refuseForStream(stream, Reason.NOT_READY_TO_REJOIN, """
                     and the meta leader still counts one of them that does not answer as alive, as it does for 150 s to 240 s after a
                     kill: when another one leaves, it could be given the replica again.
 
@@ -118,7 +118,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (detourTags.isPresent()) {
             detours.put(stream, detourTags.get());
         } else {
-            refuseForStream(stream, Reason.NOWHERE_TO_GO, """
+            refuseForStream(stream, Reason.TOO_FEW_SERVERS, """
                     whose name is unknown. nats-server %s cannot remove a peer from a stream by its id, and there is no
                     other placement from which the stream could come back.
 
@@ -157,7 +157,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (server != null
                 && server.jetstream() != ServerState.JetStream.DISABLED
                 && context.roleOf(server.name()) == Role.SERVER) {
-            findings.refuse(Reason.STRANGER, """
+            findings.refuse(Reason.UNDECLARED_SERVER, """
                     `%s` is a member of the meta group and answers, but the topology does not declare it.
 
                     Add it to the topology, or stop it: a plan removes it when it does not answer.""", server.name());

@@ -79,7 +79,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
             return;
         }
         if (context.isRunning(lostServer)) {
-            findings.refuse(Reason.LOST_ANSWERS, """
+            findings.refuse(Reason.LOST_SERVER_RUNNING, """
                     `%s` answers, so it is not gone.
 
                     Stop it first if it is to be replaced; `stretchc status` shows its state.""", lostServer);
@@ -152,7 +152,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                         || !context.metaMembers().contains(model.name()))
                 .min(Comparator.comparing(model -> !context.isReachable(model.name())));
         if (replacement.isEmpty()) {
-            findings.refuse(Reason.RESERVES_MISSING, """
+            findings.refuse(Reason.STANDBYS_MISSING, """
                     The topology declares no replacement for `%s`.
 
                     Give its site `replacements: 1` or more, and compile; or name a running server with `--by`.""", lostServer);
@@ -171,7 +171,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     Name a running server, or a replacement that the topology declares.""", requested);
         } else if (found.get().role() == Role.SERVER
                 && !context.reachableMembers().contains(requested)) {
-            findings.refuse(Reason.NOT_BACK, """
+            findings.refuse(Reason.NOT_READY_TO_REJOIN, """
                     `%s` does not answer as a member of the meta group.
 
                     Start it first, or name another.""", requested);
@@ -204,7 +204,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     ? Messages.quote(successor) + " cannot take a replica of it"
                     : "with " + Messages.quote(successor) + " its replicas could end up in fewer sites";
             findings.refuse(
-                    Reason.NOWHERE_TO_GO,
+                    Reason.TOO_FEW_SERVERS,
                     """
                     The %s is placed at %s, and %s.
 

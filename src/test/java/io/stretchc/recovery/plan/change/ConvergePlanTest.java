@@ -410,7 +410,7 @@ class ConvergePlanTest {
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons()).singleElement().satisfies(r -> {
-                            assertThat(r.reason()).isEqualTo(Reason.NOWHERE_TO_GO);
+                            assertThat(r.reason()).isEqualTo(Reason.TOO_FEW_SERVERS);
                             assertThat(r.problem()).contains("`single`", "`us_2`", "`unique:us_2`");
                         }));
     }
@@ -455,7 +455,7 @@ class ConvergePlanTest {
 
         assertThat(LostSite.refused(ChangedTopology.part(world, "us_2", null)))
                 .extracting(Refusal::reason)
-                .containsOnly(Reason.NOWHERE_TO_GO);
+                .containsOnly(Reason.TOO_FEW_SERVERS);
     }
 
     @ParameterizedTest

@@ -57,7 +57,7 @@ class DecisionTableTest {
         return switch (rule) {
             case STANDALONE_SERVER ->
                 example(
-                        decide(World.TOPOLOGY, standaloneServer(), refusal(Reason.CHANGE)),
+                        decide(World.TOPOLOGY, standaloneServer(), refusal(Reason.UNSUPPORTED_CHANGE)),
                         "CHANGE",
                         Kind.UNMET_PRECONDITIONS);
             case UNMET_PRECONDITION ->
@@ -120,7 +120,8 @@ class DecisionTableTest {
 
     @Test
     void anImpossibleChangeIsNotHiddenByAnotherPlan() {
-        Decision decision = decide(interruptedUpgrade(), refusal(Reason.CHANGE), "purge", "home", "upgrade");
+        Decision decision =
+                decide(interruptedUpgrade(), refusal(Reason.UNSUPPORTED_CHANGE), "purge", "home", "upgrade");
 
         assertThat(answerOf(decision)).isEqualTo("CHANGE");
     }

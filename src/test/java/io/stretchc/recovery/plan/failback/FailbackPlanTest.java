@@ -252,12 +252,12 @@ class FailbackPlanTest {
         World back = AfterRecovery.after(
                 AfterRecovery.bridged("2.10.27"), new StartServer(new ServerName("us_1"), Role.SERVER, US, false));
 
-        assertThat(reasons(back, RESTORE)).contains(Reason.LOST_ANSWERS);
+        assertThat(reasons(back, RESTORE)).contains(Reason.LOST_SERVER_RUNNING);
     }
 
     @Test
     void returnIsRefusedAfterSiteWasDeclaredLost() {
-        assertThat(reasons(AfterRecovery.recovered("2.10.27"), RETURN)).containsExactly(Reason.NOT_BACK);
+        assertThat(reasons(AfterRecovery.recovered("2.10.27"), RETURN)).containsExactly(Reason.NOT_READY_TO_REJOIN);
         assertThat(reasons(AfterRecovery.recovered("2.12.15"), RETURN)).containsExactly(Reason.TECHNIQUE);
     }
 

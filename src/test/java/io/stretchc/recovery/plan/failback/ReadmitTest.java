@@ -109,7 +109,7 @@ class ReadmitTest {
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, readmit(false, "us_2"), null)))
                 .singleElement()
                 .satisfies(r -> {
-                    assertThat(r.reason()).isEqualTo(Refusal.Reason.SWITCHED_OFF);
+                    assertThat(r.reason()).isEqualTo(Refusal.Reason.JETSTREAM_DISABLED);
                     assertThat(r.problem()).startsWith("The meta group counts `us_2`, but JetStream is off");
                     assertThat(r.remedy()).contains("make room, and restart it with its store");
                 });
@@ -303,7 +303,7 @@ class ReadmitTest {
     void readmissionIsRefusedWhenItsPreconditionsFail() {
         refused(World.healthy(), Reason.UNKNOWN_SERVER, "nobody");
         refused(StalePeerFixtures.removed("2.10.27", "us_1").leaderless(), Reason.NO_LEADER, "us_1");
-        refused(World.healthy().killed("us_3"), Reason.NOT_BACK, "us_3");
+        refused(World.healthy().killed("us_3"), Reason.NOT_READY_TO_REJOIN, "us_3");
         World wanting = StalePeerFixtures.removed("2.10.27", "us_1").killed("us_3");
         refused(wanting, Reason.SURVIVORS_MISSING, "us_1");
         World standIn = World.healthy().killed("us_1").started("us_1");

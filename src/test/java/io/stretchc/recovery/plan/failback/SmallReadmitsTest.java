@@ -108,7 +108,7 @@ class SmallReadmitsTest {
             Reason reason = refused.reasons().get(0).reason();
             outcomes.merge(reason.toString(), 1, Integer::sum);
             boolean few = seen.servers().size() <= 2
-                    || refused.reasons().stream().allMatch(r -> r.reason() == Reason.NOWHERE_TO_GO)
+                    || refused.reasons().stream().allMatch(r -> r.reason() == Reason.TOO_FEW_SERVERS)
                     || shared(seen)
                     || reason == Reason.UNFINISHED;
             if (!few) {

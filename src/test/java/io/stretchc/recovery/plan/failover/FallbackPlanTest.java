@@ -88,7 +88,7 @@ class FallbackPlanTest {
         PlanResult result = UnreachableServerFixtures.result(
                 UnreachableServerFixtures.world("2.10.27", "us_1", "us_2", "us_3"), FALLBACK);
 
-        assertThat(LostSite.refused(result)).anyMatch(r -> r.reason() == Refusal.Reason.WHOLE_SITE);
+        assertThat(LostSite.refused(result)).anyMatch(r -> r.reason() == Refusal.Reason.SITE_UNREACHABLE);
     }
 
     /** Removed while it ran: it answers, and its JetStream is off. */

@@ -34,7 +34,7 @@ class MoveCapacityTest {
         List<Refusal> refused = LostSite.refused(recover("100MB"));
 
         assertThat(refused).hasSize(2).first().satisfies(r -> {
-            assertThat(r.reason()).isEqualTo(Reason.NO_ROOM);
+            assertThat(r.reason()).isEqualTo(Reason.INSUFFICIENT_STORAGE);
             assertThat(r.problem())
                     .contains(
                             "`foo` of `APP`",

@@ -134,7 +134,7 @@ class SmallRecoveriesTest {
     private static boolean leftShort(PlanResult.Refused refused, ClusterSnapshot seen) {
         List<String> here = seen.servers().stream().map(s -> s.name().text()).toList();
         return refused.reasons().stream()
-                        .allMatch(r -> r.reason() == Reason.NOWHERE_TO_GO || r.reason() == Reason.TECHNIQUE)
+                        .allMatch(r -> r.reason() == Reason.TOO_FEW_SERVERS || r.reason() == Reason.TECHNIQUE)
                 && seen.streams().stream()
                         .anyMatch(s -> s.members().stream()
                                         .filter(m -> here.contains(m.label()))
@@ -161,7 +161,7 @@ class SmallRecoveriesTest {
         });
         return switch (reason) {
             case SURVIVORS_MISSING -> elsewhere || alive < 2;
-            case NOWHERE_TO_GO -> scenario instanceof Scenario.Recover && minority;
+            case TOO_FEW_SERVERS -> scenario instanceof Scenario.Recover && minority;
             case TECHNIQUE -> scenario instanceof Scenario.Bridge || minority;
             default -> false;
         };

@@ -63,7 +63,7 @@ class EvacuatePlanTest {
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons()).first().satisfies(r -> {
-                            assertThat(r.reason()).isEqualTo(Reason.NOWHERE_TO_GO);
+                            assertThat(r.reason()).isEqualTo(Reason.TOO_FEW_SERVERS);
                             assertThat(r.problem()).contains("2 of 6 members", "3 arbiters");
                         }));
     }

@@ -140,7 +140,7 @@ class PurgeTest {
         assertThat(LostSite.refused(plan(five("2.15.1").offline("us_8"))))
                 .singleElement()
                 .satisfies(r -> {
-                    assertThat(r.reason()).isEqualTo(Reason.NOT_BACK);
+                    assertThat(r.reason()).isEqualTo(Reason.NOT_READY_TO_REJOIN);
                     assertThat(r.remedy()).contains("four minutes");
                 });
     }
@@ -204,7 +204,7 @@ class PurgeTest {
     void activeUndeclaredMemberIsNotPurged() {
         assertThat(LostSite.refused(plan(World.healthy().joined("us_9"))))
                 .extracting(Refusal::reason)
-                .containsExactly(Reason.STRANGER);
+                .containsExactly(Reason.UNDECLARED_SERVER);
     }
 
     @Test
@@ -227,7 +227,7 @@ class PurgeTest {
     void streamWithoutOtherCandidateKeepsStalePeer() {
         World world = StalePeerFixtures.traces("2.10.27");
         world.stream("foo").placement = List.of("ha:9");
-        assertThat(LostSite.refused(plan(world))).extracting(Refusal::reason).contains(Reason.NOWHERE_TO_GO);
+        assertThat(LostSite.refused(plan(world))).extracting(Refusal::reason).contains(Reason.TOO_FEW_SERVERS);
     }
 
     private static PlanResult plan(World world) {

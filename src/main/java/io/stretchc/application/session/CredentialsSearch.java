@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>a lab;
  *   <li>the context that {@code --context} names;
- *   <li>a system user of the topology whose secret is available (see {@link #findTopologyLogin});
+ *   <li>a system user of the topology whose secret is available (see {@link #findTopologyCredentials});
  *   <li>the selected context of the nats CLI;
  *   <li>the addresses of the topology, without credentials.
  * </ol>
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Options, or else their environment variables, then override parts of the base; for a lab, only the addresses.
  * Other accounts get their credentials from the lab or the topology, and from {@code --account-context}.
  */
-record LoginSearch(
+record CredentialsSearch(
         Connection connection,
         Map<String, String> environment,
         @Nullable ResolvedTopology topology) {
@@ -58,19 +58,20 @@ record LoginSearch(
     }
 
     private ClusterConnectionSettings findLocal(LocalCluster cluster) throws CredentialsException {
-        ClusterConnectionSettings base = cluster.logins(
+        ClusterConnectionSettings base = cluster.credentials(
                 topology == null ? List.of() : topology.backbone().access().clientAccountNames());
         ConnectionSettings system = overrideUrls(base.system());
         var accounts = new TreeMap<String, ConnectionSettings>();
-        base.accounts().forEach((account, login) -> accounts.put(account, login.withUrls(system.urls())));
+        base.accounts().forEach((account, settings) -> accounts.put(account, settings.withUrls(system.urls())));
         accounts.putAll(loadAccountContexts());
         return new ClusterConnectionSettings(system, accounts, base.origin());
     }
 
     private ClusterConnectionSettings findRemote() throws CredentialsException {
         var remedies = new TreeMap<String, String>();
-        TopologyLogins users = topology == null ? null : new TopologyLogins(topology.backbone(), environment, remedies);
-        Optional<ConnectionSettings> topologyLogin = users == null ? Optional.empty() : findTopologyLogin(users);
+        TopologyCredentials users =
+                topology == null ? null : new TopologyCredentials(topology.backbone(), environment, remedies);
+        Optional<ConnectionSettings> topologyLogin = users == null ? Optional.empty() : findTopologyCredentials(users);
         ClusterConnectionSettings base = chooseBase(topologyLogin);
         ConnectionSettings system = applyOverrides(base.system());
         if (topologyLogin.isEmpty() && !isExplicit() && system.credentials() instanceof Credentials.None) {
@@ -78,7 +79,7 @@ record LoginSearch(
         }
         var accounts = new TreeMap<String, ConnectionSettings>();
         if (users != null) {
-            accounts.putAll(users.findAccountLogins(system));
+            accounts.putAll(users.findAccountCredentials(system));
         }
         accounts.putAll(loadAccountContexts());
         remedies.keySet().removeAll(accounts.keySet());
@@ -97,25 +98,27 @@ record LoginSearch(
     }
 
     private Map<String, ConnectionSettings> loadAccountContexts() throws CredentialsException {
-        var logins = new TreeMap<String, ConnectionSettings>();
+        var settingsByAccount = new TreeMap<String, ConnectionSettings>();
         for (Map.Entry<String, String> accountContext :
                 connection.accountContexts().entrySet()) {
-            logins.put(accountContext.getKey(), new ContextStore(environment).load(accountContext.getValue()));
+            settingsByAccount.put(
+                    accountContext.getKey(), new ContextStore(environment).load(accountContext.getValue()));
         }
-        return logins;
+        return settingsByAccount;
     }
 
     /**
      * Finds the credentials of a system user of the topology. A user without a context says nothing about TLS files, so
      * the selected context of the nats CLI takes precedence over it.
      */
-    private Optional<ConnectionSettings> findTopologyLogin(TopologyLogins users) throws CredentialsException {
-        Optional<ConnectionSettings> login = users.findSystemUserWithContext();
-        if (login.isEmpty()
+    private Optional<ConnectionSettings> findTopologyCredentials(TopologyCredentials users)
+            throws CredentialsException {
+        Optional<ConnectionSettings> settings = users.findSystemUserWithContext();
+        if (settings.isEmpty()
                 && (isExplicit() || new ContextStore(environment).selected().isEmpty())) {
             return users.findSystemUserWithoutContext();
         }
-        return login;
+        return settings;
     }
 
     private ClusterConnectionSettings chooseBase(Optional<ConnectionSettings> topologyLogin)
@@ -140,19 +143,19 @@ record LoginSearch(
         return new ClusterConnectionSettings(system, new TreeMap<>(), origin);
     }
 
-    private ConnectionSettings overrideUrls(ConnectionSettings login) {
+    private ConnectionSettings overrideUrls(ConnectionSettings settings) {
         String urls = value(ConnectionOption.SERVER);
-        return urls == null ? login : login.withUrls(ConnectionSettings.splitUrls(urls));
+        return urls == null ? settings : settings.withUrls(ConnectionSettings.splitUrls(urls));
     }
 
     private ConnectionSettings applyOverrides(ConnectionSettings base) throws CredentialsException {
-        ConnectionSettings login = overrideUrls(base);
-        Credentials credentials = readCredentials(login);
+        ConnectionSettings settings = overrideUrls(base);
+        Credentials credentials = readCredentials(settings);
         if (!(credentials instanceof Credentials.None)) {
-            login = login.with(credentials);
+            settings = settings.with(credentials);
         }
-        TlsFiles tls = login.tls();
-        return login.with(new TlsFiles(
+        TlsFiles tls = settings.tls();
+        return settings.with(new TlsFiles(
                 valueOr(ConnectionOption.TLS_CA, tls.ca()),
                 valueOr(ConnectionOption.TLS_CERT, tls.cert()),
                 valueOr(ConnectionOption.TLS_KEY, tls.key()),

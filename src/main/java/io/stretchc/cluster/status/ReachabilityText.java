@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Describes the anomalies of a {@link Census}, one sentence each. */
-public final class CensusText {
+public final class ReachabilityText {
     static final String DUPLICATES = "More than one process answers under the name: ";
     static final String PARTITIONED = "These servers accept connections but are not reachable through the cluster: ";
     static final String UNDECLARED = "These servers answer, but the topology does not have them: ";
     static final String MISSING = "These servers did not answer: ";
     static final String CLAIMS = "More than one server claims to be the leader of the meta group: ";
 
-    private CensusText() {}
+    private ReachabilityText() {}
 
     /** Describes servers that were only partially observed, with the usual cause. */
     public static String describePartiallyObserved(List<ServerName> servers) {

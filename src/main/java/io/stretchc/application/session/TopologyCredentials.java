@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param remedies receives, by account, the remedy for missing credentials
  */
-record TopologyLogins(ClusterModel cluster, Map<String, String> environment, SortedMap<String, String> remedies) {
+record TopologyCredentials(ClusterModel cluster, Map<String, String> environment, SortedMap<String, String> remedies) {
     private static final ContextSpec NO_CONTEXT = new ContextSpec("topology", null, null, null, null, null, null);
 
     Optional<ConnectionSettings> findSystemUserWithContext() throws CredentialsException {
@@ -44,17 +44,18 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
     }
 
     /** Finds the credentials of the other accounts. They use the addresses of the system login. */
-    SortedMap<String, ConnectionSettings> findAccountLogins(ConnectionSettings system) throws CredentialsException {
-        var logins = new TreeMap<String, ConnectionSettings>();
+    SortedMap<String, ConnectionSettings> findAccountCredentials(ConnectionSettings system)
+            throws CredentialsException {
+        var settingsByAccount = new TreeMap<String, ConnectionSettings>();
         for (AccountSpec account : cluster.access().accounts()) {
             if (!account.system()) {
-                findLogin(account)
-                        .ifPresent(login -> logins.put(
+                findCredentials(account)
+                        .ifPresent(settings -> settingsByAccount.put(
                                 account.name().text(),
-                                login.withUrls(system.urls()).with(inherit(login.tls(), system.tls()))));
+                                settings.withUrls(system.urls()).with(inherit(settings.tls(), system.tls()))));
             }
         }
-        return logins;
+        return settingsByAccount;
     }
 
     /** The users of an account that stretchc can connect as, in order of preference. */
@@ -96,12 +97,12 @@ record TopologyLogins(ClusterModel cluster, Map<String, String> environment, Sor
                 .orElse(null);
     }
 
-    private Optional<ConnectionSettings> findLogin(AccountSpec account) throws CredentialsException {
-        Optional<ConnectionSettings> login = firstAvailable(account, candidates(account));
-        if (login.isEmpty() && acceptsAnonymous(cluster, account)) {
+    private Optional<ConnectionSettings> findCredentials(AccountSpec account) throws CredentialsException {
+        Optional<ConnectionSettings> settings = firstAvailable(account, candidates(account));
+        if (settings.isEmpty() && acceptsAnonymous(cluster, account)) {
             return Optional.of(new ConnectionSettings(cluster.clientUrls(), (String) null, null));
         }
-        return login;
+        return settings;
     }
 
     /** Returns whether clients without credentials end up in this account, and may use its JetStream API. */
