@@ -220,7 +220,7 @@ public record RestoreRun(
                         it.""", pending.stream(), pending.account()));
             }
             Optional.ofNullable(version)
-                    .flatMap(v -> pending.backup().whyNotRestorable(v))
+                    .flatMap(v -> pending.backup().findRestoreObstacle(v))
                     .ifPresent(refusals::add);
         }
         refusals.forEach(refusal -> console.say("refused: " + refusal));

@@ -97,7 +97,7 @@ final class PlanBackups {
     private Optional<Backup> checkUsable(BackupSearch.Candidate found, ServerVersion version) {
         try {
             StoredBackup.Verified checked = found.backup().verify();
-            Optional<String> refusal = checked.whyNotRestorable(version);
+            Optional<String> refusal = checked.findRestoreObstacle(version);
             if (refusal.isPresent()) {
                 skip(refusal.get());
                 return Optional.empty();

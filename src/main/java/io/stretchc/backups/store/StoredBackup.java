@@ -66,7 +66,7 @@ public record StoredBackup(Path directory) {
             ArchiveContents contents,
             String sha256) {
         /** Returns why a server version cannot restore the backup; empty if it can. */
-        public Optional<String> whyNotRestorable(ServerVersion version) {
+        public Optional<String> findRestoreObstacle(ServerVersion version) {
             return contents.format().isRestorableBy(version)
                     ? Optional.empty()
                     : Optional.of(Messages.format("""

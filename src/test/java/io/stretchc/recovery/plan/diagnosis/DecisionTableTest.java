@@ -58,10 +58,10 @@ class DecisionTableTest {
             case STANDALONE_SERVER ->
                 example(
                         decide(World.TOPOLOGY, standaloneServer(), refusal(Reason.UNSUPPORTED_CHANGE)),
-                        "CHANGE",
+                        "UNSUPPORTED_CHANGE",
                         Kind.UNMET_PRECONDITIONS);
             case UNMET_PRECONDITION ->
-                example(decide(World.healthy().claimedBy("emea_1", "us_1")), "SPLIT", Kind.UNMET_PRECONDITIONS);
+                example(decide(World.healthy().claimedBy("emea_1", "us_1")), "SPLIT_BRAIN", Kind.UNMET_PRECONDITIONS);
             case STALE_STREAM_LEADER -> example(decide(staleLeader(), "refill"), "refill", Kind.STALE_STREAM_LEADERS);
             case REPLACEMENT_RUNS ->
                 example(
@@ -123,11 +123,11 @@ class DecisionTableTest {
         Decision decision =
                 decide(interruptedUpgrade(), refusal(Reason.UNSUPPORTED_CHANGE), "purge", "home", "upgrade");
 
-        assertThat(answerOf(decision)).isEqualTo("CHANGE");
+        assertThat(answerOf(decision)).isEqualTo("UNSUPPORTED_CHANGE");
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"NOWHERE_TO_GO", "NO_ROOM", "VERSIONS"})
+    @EnumSource(names = {"TOO_FEW_SERVERS", "INSUFFICIENT_STORAGE", "VERSIONS"})
     void aBlockedChangeIsNotHiddenByMovingLeaders(Reason reason) {
         assertThat(answerOf(decide(World.healthy(), refusal(reason), "home"))).isEqualTo(reason.name());
     }

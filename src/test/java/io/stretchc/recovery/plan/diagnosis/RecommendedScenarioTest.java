@@ -69,7 +69,7 @@ class RecommendedScenarioTest {
                         "is emea_2,us_1,us_2 lost? recover --lost emea_2,us_1,us_2 or bridge --lost emea_2,us_1,us_2");
         assertThat(recommend(
                         World.healthy().killed("us_1", "us_2", "us_3", "emea_2").leaderless()))
-                .isEqualTo("RESERVES_MISSING");
+                .isEqualTo("STANDBYS_MISSING");
         assertThat(recommend(World.healthy().killed(US).rescued(3)))
                 .isEqualTo("is us lost? recover --lost us or return --site us");
 
@@ -137,7 +137,7 @@ class RecommendedScenarioTest {
                                 .singleElement()
                                 .satisfies(r -> assertThat(r.problem() + r.remedy())
                                         .contains("`us_3` are not lost", "do not force a quorum")));
-        assertThat(recommend(World.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT");
+        assertThat(recommend(World.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT_BRAIN");
         assertThat(recommend(World.healthy().withoutJszReply("emea_1").claimedBy("emea_2")))
                 .isEqualTo("MEMBERS_UNCLEAR");
         assertThat(recommend(World.healthy().leaderless())).isEqualTo("NO_LEADER");
@@ -245,7 +245,7 @@ class RecommendedScenarioTest {
         World full = World.healthy(); // nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1)
         full.server("us_2").jetstream = JetStream.DISABLED;
         full.stream("foo").messages.remove("us_2");
-        assertThat(recommend(full)).isEqualTo("SWITCHED_OFF");
+        assertThat(recommend(full)).isEqualTo("JETSTREAM_DISABLED");
     }
 
     @Test
