@@ -14,6 +14,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -67,9 +68,10 @@ public final class Main {
                 givenConsole.environment().getOrDefault("NO_COLOR", "").isEmpty();
         Console console = allowsColour ? givenConsole : givenConsole.withoutColour();
         var bugReporter = new BugReporter(console.environment());
-        CommandLine commandLine = createCommandLine(console, bugReporter);
+        String[] expandedArgs = expandAliases(args);
+        CommandLine commandLine = createCommandLine(console, bugReporter, List.of(expandedArgs));
         try {
-            return commandLine.execute(expandAliases(args));
+            return commandLine.execute(expandedArgs);
         } catch (StackOverflowError | OutOfMemoryError | LinkageError e) {
             return bugReporter.report(e, commandLine).number(); // picocli handles only exceptions
         } finally {
@@ -94,8 +96,10 @@ public final class Main {
         return new Console(out, err, in, variables, terminal, terminal, new LabDirectory(variables), clock);
     }
 
-    private static CommandLine createCommandLine(Console console, BugReporter bugReporter) {
-        return new CommandLine(new StretchcCommand(console))
+    private static CommandLine createCommandLine(Console console, BugReporter bugReporter, List<String> args) {
+        var commandLine = new CommandLine(new StretchcCommand(console));
+        StretchcCommand.subcommandsFor(args).forEach(commandLine::addSubcommand);
+        return commandLine
                 .setOut(console.out())
                 .setErr(console.err())
                 .setColorScheme(

@@ -2,13 +2,14 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The top-level command. Subcommands inherit its options and its help settings, and are listed in this order. */
+/** The top-level command. Subcommands inherit its options and its help settings. */
 @Command(
         name = "stretchc",
         scope = ScopeType.INHERIT,
@@ -24,8 +25,9 @@ import picocli.CommandLine.ScopeType;
             "",
             "Exit codes: 0 done; 1 invalid input; 2 wrong usage; 3 differences or broken invariants; 4 refused;",
             "5 stopped part-way; 6 out of reach; 70 a bug in stretchc."
-        },
-        subcommands = {
+        })
+final class StretchcCommand extends AbstractCommand {
+    private static final List<Class<? extends AbstractCommand>> SUBCOMMANDS = List.of(
             InitCommand.class,
             ImportCommand.class,
             ValidateCommand.class,
@@ -49,9 +51,8 @@ import picocli.CommandLine.ScopeType;
             ApplyCommand.class,
             LabCommand.class,
             DrillCommand.class,
-            GenerateCompletionCommand.class
-        })
-final class StretchcCommand extends AbstractCommand {
+            GenerateCompletionCommand.class);
+
     private final Console console;
     /** Is set by picocli before any command runs, wherever the option stands. */
     @Option(
@@ -62,6 +63,19 @@ final class StretchcCommand extends AbstractCommand {
 
     StretchcCommand(Console console) {
         this.console = console;
+    }
+
+    /**
+     * Returns the subcommands that picocli needs for a command line: the one that it names, or else all. Reading the
+     * annotations of all commands takes longer than validating a topology.
+     */
+    static List<Class<? extends AbstractCommand>> subcommandsFor(List<String> args) {
+        String first = args.isEmpty() ? "" : args.get(0);
+        List<Class<? extends AbstractCommand>> named = SUBCOMMANDS.stream()
+                .filter(command -> command.getAnnotation(Command.class).name().equals(first))
+                .toList();
+        boolean needsAll = named.isEmpty() || named.contains(GenerateCompletionCommand.class);
+        return needsAll ? SUBCOMMANDS : named;
     }
 
     boolean isVerbose() {
