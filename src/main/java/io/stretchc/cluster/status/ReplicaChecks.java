@@ -5,6 +5,7 @@ import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV211;
 import static io.stretchc.cluster.status.Invariant.IV301;
 import static io.stretchc.cluster.status.Invariant.IV302;
+import static io.stretchc.cluster.status.Invariant.IV303;
 import static io.stretchc.cluster.status.ProblemKind.AHEAD_OF_ORIGIN;
 import static io.stretchc.cluster.status.ProblemKind.COPYING_STALLED;
 import static io.stretchc.cluster.status.ProblemKind.LAGS_ORIGIN;
@@ -152,11 +153,12 @@ final class ReplicaChecks {
             StreamState current =
                     context.snapshot().stream(before.account(), before.name()).orElse(null);
             if (!context.membership().partiallyObserved(before.members()).isEmpty()) {
-                findings.addUnknown(
-                        IV302,
-                        CheckContext.subject(before),
-                        "%sit may have more messages.",
-                        context.uncertaintyPrefix());
+                String subject = CheckContext.subject(before);
+                findings.addUnknown(IV302, subject, "%sit may have more messages.", context.uncertaintyPrefix());
+                if (current == null) {
+                    findings.addUnknown(IV301, subject, "%sit may still exist.", context.uncertaintyPrefix());
+                }
+                findings.addUnknown(IV303, subject, "%sits consumers were not compared.", context.uncertaintyPrefix());
             } else if (current == null) {
                 findings.addStreamProblem(
                         IV301,

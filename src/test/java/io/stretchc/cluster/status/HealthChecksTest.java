@@ -554,4 +554,15 @@ final class HealthChecksTest {
                     .doesNotContainPattern("[^\\n]{91}");
         });
     }
+
+    @Test
+    void comparisonsWithTheBaselineAreUnknownWhileAReplicaIsOnlyPartiallyObserved() {
+        ClusterSnapshot baseline = World.healthy().snapshot();
+        World world = World.healthy().withoutJszReply("emea_1").claimedBy("emea_2");
+
+        List<Finding> findings = evaluate(world, null, baseline);
+
+        assertThat(invariants(findings, Verdict.UNKNOWN)).contains(Invariant.IV302, Invariant.IV303);
+        assertThat(invariants(findings, Verdict.HOLDS)).doesNotContain(Invariant.IV303);
+    }
 }
