@@ -264,7 +264,7 @@ public final class PlanCreator {
     private ExitCode reportNothingToDo(PlanResult.NothingToDo nothing, PlanInput input) throws IOException {
         console.say("Nothing to do: " + nothing.why());
         if (request.output() != null && !request.isAppliedNext()) {
-            write(Plan.empty(input, nothing.why()));
+            write(codec.yaml(Plan.empty(input, nothing.why())));
         }
         return ExitCode.OK;
     }
@@ -282,7 +282,8 @@ public final class PlanCreator {
     }
 
     private ExitCode reportPlan(Plan plan, LiveTopology topology) throws IOException {
-        String id = codec.id(plan);
+        PlanCodec.Encoded encoded = codec.encode(plan);
+        String id = encoded.id();
         ExitCode success = request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
         if (request.output() == null && console.terminal().out()) {
             console.print(TextPlan.summary(new PlanView(plan, id, DEFAULT_FILE), console.screen()));
@@ -290,7 +291,7 @@ public final class PlanCreator {
                     + " with `-o " + DEFAULT_FILE + "`.");
             return success;
         }
-        write(plan);
+        write(encoded.yaml());
         if (request.isAppliedNext()) {
             console.print(TextPlan.summary(new PlanView(plan, id, ""), console.screen()));
             return ExitCode.DIFFERENT;
@@ -313,16 +314,16 @@ public final class PlanCreator {
     }
 
     /** The journal of the previous plan is set aside only when the new plan is complete on disk. */
-    private void write(Plan plan) throws IOException {
+    private void write(String yaml) throws IOException {
         Path file = outputFile();
         if (file == null) {
-            console.out().write(codec.yaml(plan));
+            console.out().write(yaml);
             console.out().flush();
             return;
         }
         Path temporary = AtomicFile.createTemporary(AtomicFile.temporaryDirectoryFor(file), "plan");
         try {
-            Files.writeString(temporary, codec.yaml(plan));
+            Files.writeString(temporary, yaml);
             JournalFile.archiveFinishedPlan(file.toString(), console.err());
             AtomicFile.move(temporary, file);
             isFileWritten = true;

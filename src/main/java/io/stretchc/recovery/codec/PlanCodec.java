@@ -50,6 +50,8 @@ public final class PlanCodec {
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
     private static final Pattern FORMAT_LINE = Pattern.compile("format: ([1-9][0-9]{0,8})");
 
+    /** The text of a plan file, and the id in its header. */
+    public record Encoded(String id, String yaml) {}
     /** The result of reading a file. */
     public sealed interface Reading {
         /** A valid plan, with the id of its file. */
@@ -68,8 +70,14 @@ public final class PlanCodec {
     }
 
     public String yaml(Plan plan) {
+        return encode(plan).yaml();
+    }
+
+    /** Returns the YAML together with the id, which serializes a large plan once instead of twice. */
+    public Encoded encode(Plan plan) {
         var body = new ByteArrayOutputStream();
-        return header(FORMAT, content(plan, body)) + body.toString(StandardCharsets.UTF_8);
+        String id = content(plan, body);
+        return new Encoded(id, header(FORMAT, id) + body.toString(StandardCharsets.UTF_8));
     }
 
     /**
