@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +119,7 @@ class LedgerCodecTest {
     }
 
     /** A third of the entries are attempts; the whole must be read and audited in little memory. */
+    @Tag("exhaustive")
     @Test
     void ledgerOfAMillionEntriesIsReadAndAudited() throws Exception {
         int messages = 400_000;

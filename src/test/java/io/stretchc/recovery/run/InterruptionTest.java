@@ -49,7 +49,7 @@ class InterruptionTest {
     }
 
     @ParameterizedTest
-    @MethodSource("plans")
+    @MethodSource("plansOfEachTechnique")
     void aPlanKilledAtAnyPointResumesToTheSameEnd(String scenario, String version) throws Exception {
         var uninterrupted = SimulatedRun.of(scenario, version);
         uninterrupted.runToEnd();
@@ -104,7 +104,7 @@ class InterruptionTest {
     }
 
     @ParameterizedTest
-    @MethodSource("plans")
+    @MethodSource("plansOfEachTechnique")
     void aPlanKilledTwiceAtRandomPointsResumesToTheSameEnd(String scenario, String version) throws Exception {
         var uninterrupted = SimulatedRun.of(scenario, version);
         uninterrupted.runToEnd();

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,8 +44,15 @@ class SmallReadmitsTest {
     private final TreeMap<String, String> broken = new TreeMap<>();
     private final TreeMap<String, Integer> outcomes = new TreeMap<>();
 
+    @Tag("exhaustive")
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
+    @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.14.0", "2.14.5"})
+    void everySmallClusterReadmitsServersOrRefusesCorrectlyOnOtherVersions(String version) {
+        everySmallClusterReadmitsServersOrRefusesCorrectly(version);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
     void everySmallClusterReadmitsServersOrRefusesCorrectly(String text) {
         ServerVersion version = ServerVersion.parse(text).orElseThrow();
         for (int a = 1; a <= 3; a++) {

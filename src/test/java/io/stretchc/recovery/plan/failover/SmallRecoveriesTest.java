@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,8 +38,15 @@ class SmallRecoveriesTest {
 
     private final TreeMap<String, String> broken = new TreeMap<>();
 
+    @Tag("exhaustive")
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})
+    @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.14.0", "2.14.5"})
+    void everySmallClusterGetsSafeRecoveryOrCorrectRefusalOnOtherVersions(String version) {
+        everySmallClusterGetsSafeRecoveryOrCorrectRefusal(version);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
     void everySmallClusterGetsSafeRecoveryOrCorrectRefusal(String text) {
         ServerVersion version = ServerVersion.parse(text).orElseThrow();
         var outcomes = new TreeMap<String, Integer>();
