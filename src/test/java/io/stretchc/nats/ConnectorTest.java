@@ -85,9 +85,9 @@ class ConnectorTest {
         }
 
         Connection connect() throws QueryFault {
-            var login =
+            var settings =
                     new ConnectionSettings(List.of("nats://127.0.0.1:" + listener.getLocalPort()), "admin", "secret");
-            return Connector.connect(login, UnaryOperator.identity());
+            return Connector.connect(settings, UnaryOperator.identity());
         }
 
         private void accept() {

@@ -35,14 +35,14 @@ final class ContextStoreTest {
                 {"url":"nats://h1:4222, tls://h2","user":"u","password":"env://SECRET","ca":"~/ca.crt",
                  "cert":"$HOME/c.crt","key":"/k","inbox_prefix":"_I","jetstream_domain":"hub","unknown":{"x":1}}""");
 
-        ConnectionSettings login = contexts.load("a");
+        ConnectionSettings settings = contexts.load("a");
 
-        assertThat(login.urls()).containsExactly("nats://h1:4222", "tls://h2");
-        assertThat(login.credentials()).isEqualTo(new Credentials.UserPassword("u", "s3cret"));
-        assertThat(login.tls()).isEqualTo(new TlsFiles(home + "/ca.crt", home + "/c.crt", "/k", null, false));
-        assertThat(login.inboxPrefix()).isEqualTo("_I");
-        assertThat(login.apiPrefix()).isEqualTo("$JS.hub.API");
-        assertThat(login.toString()).doesNotContain("s3cret");
+        assertThat(settings.urls()).containsExactly("nats://h1:4222", "tls://h2");
+        assertThat(settings.credentials()).isEqualTo(new Credentials.UserPassword("u", "s3cret"));
+        assertThat(settings.tls()).isEqualTo(new TlsFiles(home + "/ca.crt", home + "/c.crt", "/k", null, false));
+        assertThat(settings.inboxPrefix()).isEqualTo("_I");
+        assertThat(settings.apiPrefix()).isEqualTo("$JS.hub.API");
+        assertThat(settings.toString()).doesNotContain("s3cret");
     }
 
     @Test
@@ -76,10 +76,10 @@ final class ContextStoreTest {
         context("a", """
                 {"user":"u","password":"file://~/pass","ca":"file://$HOME/ca.crt","cert":"FILE://~/c.crt","key":"~/k"}""");
 
-        ConnectionSettings login = contexts.load("a");
+        ConnectionSettings settings = contexts.load("a");
 
-        assertThat(login.credentials()).isEqualTo(new Credentials.UserPassword("u", "with a blank "));
-        assertThat(login.tls()).isEqualTo(new TlsFiles(home + "/ca.crt", home + "/c.crt", home + "/k", null, false));
+        assertThat(settings.credentials()).isEqualTo(new Credentials.UserPassword("u", "with a blank "));
+        assertThat(settings.tls()).isEqualTo(new TlsFiles(home + "/ca.crt", home + "/c.crt", home + "/k", null, false));
     }
 
     @Test

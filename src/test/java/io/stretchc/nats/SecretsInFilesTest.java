@@ -150,14 +150,14 @@ class SecretsInFilesTest {
     @Test
     void nkeySignsTheServersNonce() throws Exception {
         UserNkey pair = KeyFiles.generateUserNkey();
-        var login = new NkeyAuthHandler(NkeyAuthHandler.parseSeed(" " + pair.seed() + "\n"), null);
+        var handler = new NkeyAuthHandler(NkeyAuthHandler.parseSeed(" " + pair.seed() + "\n"), null);
         byte[] nonce = "nonce".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(new String(login.getID())).isEqualTo(pair.publicKey()).startsWith("U");
-        assertThat(NKey.fromPublicKey(pair.publicKey().toCharArray()).verify(nonce, login.sign(nonce)))
+        assertThat(new String(handler.getID())).isEqualTo(pair.publicKey()).startsWith("U");
+        assertThat(NKey.fromPublicKey(pair.publicKey().toCharArray()).verify(nonce, handler.sign(nonce)))
                 .isTrue();
-        assertThat(login.getJWT()).isNull();
-        assertThat(pair.toString() + login).doesNotContain(pair.seed());
+        assertThat(handler.getJWT()).isNull();
+        assertThat(pair.toString() + handler).doesNotContain(pair.seed());
     }
 
     @Test

@@ -52,10 +52,10 @@ class ServerAddressTest {
     /** URLs that the cluster announces contain no credentials. */
     @Test
     void credentialsInsideOneUrlApplyToAllServers() {
-        var login = new ConnectionSettings(List.of("nats://a%40b:p+%3A1@h1:4333", "tls://h2"), "other", "password");
+        var settings = new ConnectionSettings(List.of("nats://a%40b:p+%3A1@h1:4333", "tls://h2"), "other", "password");
 
-        assertThat(login.urls()).containsExactly("nats://h1:4333", "tls://h2");
-        assertThat(login.credentials()).isEqualTo(new Credentials.UserPassword("a@b", "p+:1"));
+        assertThat(settings.urls()).containsExactly("nats://h1:4333", "tls://h2");
+        assertThat(settings.credentials()).isEqualTo(new Credentials.UserPassword("a@b", "p+:1"));
         assertThat(new ConnectionSettings(List.of("t0ken@h1"), (String) null, null))
                 .isEqualTo(new ConnectionSettings(List.of("h1"), (String) null, null)
                         .with(new Credentials.Token("t0ken")));

@@ -152,8 +152,8 @@ final class ApplyLockIT {
     }
 
     private static ClusterLock connectLock(int port, String user, String cluster, int run) throws Exception {
-        var login = new ConnectionSettings(List.of(url(port)), user, "secret");
-        return ClusterLock.connect(login, Greetings.collect(login.urls()), cluster, holder(run));
+        var settings = new ConnectionSettings(List.of(url(port)), user, "secret");
+        return ClusterLock.connect(settings, Greetings.collect(settings.urls()), cluster, holder(run));
     }
 
     private static ClusterLock.Holder holder(int run) {

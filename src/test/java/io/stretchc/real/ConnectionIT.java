@@ -104,9 +104,9 @@ final class ConnectionIT {
                 + "cluster { name: C, listen: \"127.0.0.1:%d\", routes: [\"nats://127.0.0.1:%d\"] }\n";
         try (var n1 = startServer("n1", 24513, cluster.formatted(24523, 24524));
                 var n2 = startServer("n2", 24514, cluster.formatted(24524, 24523))) {
-            var login = new ConnectionSettings(List.of("tls://sys:right@localhost:24513"), (String) null, null)
+            var settings = new ConnectionSettings(List.of("tls://sys:right@localhost:24513"), (String) null, null)
                     .with(new TlsFiles(home + "/tls/ca.crt", null, null, null, /* tlsFirst= */ false));
-            Connection connection = Connector.connect(login, o -> o);
+            Connection connection = Connector.connect(settings, o -> o);
             try {
                 await().atMost(Duration.ofSeconds(20))
                         .until(() -> connection.getServers().stream().anyMatch(s -> s.endsWith("127.0.0.1:24514")));
@@ -154,7 +154,7 @@ final class ConnectionIT {
                 }
             });
             List<String> urls = List.of("nats://127.0.0.1:" + unresponsive.getLocalPort(), "nats://127.0.0.1:24517");
-            var logins = new ClusterConnectionSettings(
+            var credentials = new ClusterConnectionSettings(
                     new ConnectionSettings(urls, "SYS", "right"),
                     new TreeMap<>(Map.of(
                             "ABC",
@@ -163,8 +163,9 @@ final class ConnectionIT {
                             new ConnectionSettings(urls, "DEF", "right"))),
                     "this test");
 
-            try (var accounts = new LiveAccounts(logins);
-                    var system = JnatsQuery.connectToSystemAccount(logins, accounts.greetings(logins.system()))) {
+            try (var accounts = new LiveAccounts(credentials);
+                    var system =
+                            JnatsQuery.connectToSystemAccount(credentials, accounts.greetings(credentials.system()))) {
                 List<String> servers = List.of(
                         accounts.query("ABC").serverId(), accounts.query("DEF").serverId());
                 accounts.transfer("ABC");

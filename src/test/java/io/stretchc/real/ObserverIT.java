@@ -78,8 +78,8 @@ final class ObserverIT {
     private static void assertObservesUnexpectedServers() throws Exception {
         var expectedServers = new TreeMap<ServerName, SiteName>();
         expectedServers.put(new ServerName("emea_1"), new SiteName("emea"));
-        var login = new ConnectionSettings(List.of("nats://127.0.0.1:" + PORTS + "20"), "admin", "stretch");
-        try (var query = JnatsQuery.connect(login)) {
+        var settings = new ConnectionSettings(List.of("nats://127.0.0.1:" + PORTS + "20"), "admin", "stretch");
+        try (var query = JnatsQuery.connect(settings)) {
             var observer = new Observer(query, new TreeMap<>(), Timeouts.DEFAULT, InstantSource.system());
             assertThat(observer.observe(new ExpectedCluster("STRETCH", expectedServers))
                             .servers())

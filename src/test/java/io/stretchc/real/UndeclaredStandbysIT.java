@@ -45,11 +45,11 @@ final class UndeclaredStandbysIT {
         Path out = CompiledTopologies.compileText("t.yaml", TOPOLOGY.formatted(home), home);
         String topology = home.resolve("t.yaml").toString();
         Path plan = home.resolve("plan.yaml");
-        var login = RealCluster.clientOptions("nats://127.0.0.1:27753")
+        var options = RealCluster.clientOptions("nats://127.0.0.1:27753")
                 .userInfo("sys", "stretch")
                 .build();
         try (var cluster = RealCluster.boot(Binaries.of("2.10.27"), out.resolve("C"), home, environment);
-                var view = SystemView.connect(login)) {
+                var view = SystemView.connect(options)) {
             cluster.awaitMetaGroup(view, List.of("a1", "a2", "b1", "b2"));
             cluster.kill("a1");
             cluster.kill("a2");

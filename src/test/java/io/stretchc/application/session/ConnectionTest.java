@@ -42,7 +42,7 @@ final class ConnectionTest {
     @TempDir
     private Path home = Path.of("");
 
-    private ConnectionSettings login(String... variables) throws Exception {
+    private ConnectionSettings findSystemSettings(String... variables) throws Exception {
         var environment = new TreeMap<String, String>(Map.of("HOME", home.toString()));
         for (int i = 0; i < variables.length; i += 2) {
             environment.put(variables[i], variables[i + 1]);
@@ -67,10 +67,10 @@ final class ConnectionTest {
                 Topologies.resolve(Topologies.STRETCH.replace("NATS_APP }", "NATS_APP }, context: { name: app }"));
         var environment = new TreeMap<>(Map.of("HOME", home.toString(), "NATS_ADMIN", "a"));
 
-        ClusterConnectionSettings logins =
+        ClusterConnectionSettings credentials =
                 new CredentialsSearch(Connection.NONE, environment, topology).find(Optional.empty());
 
-        assertThatThrownBy(() -> new LiveAccounts(logins).query("APP"))
+        assertThatThrownBy(() -> new LiveAccounts(credentials).query("APP"))
                 .hasMessage("There is no login to the account `APP`: set NATS_APP to the password of user app, or give"
                         + " `--account-context APP=NAME`.");
         environment.put("NATS_APP", "b");
@@ -92,7 +92,7 @@ final class ConnectionTest {
                   - { user: app, password: { env: APP }, permissions: { publish: { deny: ["secret.>"] } } }
             """;
 
-    private ClusterConnectionSettings loginsWithoutContexts(Map<String, String> variables) throws Exception {
+    private ClusterConnectionSettings credentialsWithoutContexts(Map<String, String> variables) throws Exception {
         var environment = new TreeMap<>(variables);
         environment.put("HOME", home.toString());
         return new CredentialsSearch(Connection.NONE, environment, Topologies.resolve(WITHOUT_CONTEXTS))
@@ -101,17 +101,18 @@ final class ConnectionTest {
 
     @Test
     void usersWithoutAContextAreUsedIfTheirPermissionsAllowApiRequests() throws Exception {
-        ClusterConnectionSettings logins = loginsWithoutContexts(Map.of("ADMIN", "a", "READER", "r", "APP", "p"));
+        ClusterConnectionSettings credentials =
+                credentialsWithoutContexts(Map.of("ADMIN", "a", "READER", "r", "APP", "p"));
 
-        assertThat(logins.system().credentials()).isEqualTo(new Credentials.UserPassword("admin", "a"));
-        assertThat(logins.accounts().values())
+        assertThat(credentials.system().credentials()).isEqualTo(new Credentials.UserPassword("admin", "a"));
+        assertThat(credentials.accounts().values())
                 .extracting(ConnectionSettings::credentials)
                 .containsExactly(new Credentials.UserPassword("app", "p"));
     }
 
     @Test
     void accountsUseTheAddressAndAuthorityOfASystemUserFromTheEnvironment() throws Exception {
-        ClusterConnectionSettings logins = loginsWithoutContexts(Map.of(
+        ClusterConnectionSettings credentials = credentialsWithoutContexts(Map.of(
                 "NATS_URL",
                 "tls://lb.example",
                 "NATS_USER",
@@ -123,7 +124,7 @@ final class ConnectionTest {
                 "APP",
                 "p"));
 
-        assertThat(logins.accounts().values()).singleElement().satisfies(app -> {
+        assertThat(credentials.accounts().values()).singleElement().satisfies(app -> {
             assertThat(app.urls()).containsExactly("tls://lb.example");
             assertThat(app.tls().ca()).isEqualTo("ca.pem");
         });
@@ -135,19 +136,20 @@ final class ConnectionTest {
         Files.writeString(home.resolve(".config/nats/context/ops.json"), "{\"user\":\"ops\",\"password\":\"o\"}");
         Files.writeString(home.resolve(".config/nats/context.txt"), "ops");
 
-        assertThat(loginsWithoutContexts(Map.of("ADMIN", "a")).system().credentials())
+        assertThat(credentialsWithoutContexts(Map.of("ADMIN", "a")).system().credentials())
                 .isEqualTo(new Credentials.UserPassword("ops", "o"));
     }
 
     @Test
     void aTokenOrJwtIsReadFromItsVariable() throws Exception {
-        assertThat(login("NATS_TOKEN", "t").credentials()).isEqualTo(new Credentials.Token("t"));
-        assertThat(login("NATS_JWT", "ey.J.x", "NATS_SEED", "env://S", "S", "SUX")
+        assertThat(findSystemSettings("NATS_TOKEN", "t").credentials()).isEqualTo(new Credentials.Token("t"));
+        assertThat(findSystemSettings("NATS_JWT", "ey.J.x", "NATS_SEED", "env://S", "S", "SUX")
                         .credentials())
                 .isEqualTo(new Credentials.UserJwt("ey.J.x", "SUX"));
-        assertThat(login("NATS_JWT", "ey.J.x").credentials()).isEqualTo(new Credentials.UserJwt("ey.J.x", null));
-        assertThat(login("NATS_USER", "t").credentials()).isEqualTo(new Credentials.Token("t"));
-        assertThat(login("NATS_USER", "u", "NATS_PASSWORD", "p", "NATS_TOKEN", "t")
+        assertThat(findSystemSettings("NATS_JWT", "ey.J.x").credentials())
+                .isEqualTo(new Credentials.UserJwt("ey.J.x", null));
+        assertThat(findSystemSettings("NATS_USER", "t").credentials()).isEqualTo(new Credentials.Token("t"));
+        assertThat(findSystemSettings("NATS_USER", "u", "NATS_PASSWORD", "p", "NATS_TOKEN", "t")
                         .credentials())
                 .isEqualTo(new Credentials.UserPassword("u", "p"));
     }
@@ -157,9 +159,10 @@ final class ConnectionTest {
         Files.createDirectories(home.resolve(".config/nats/context"));
         Files.writeString(home.resolve(".config/nats/context/a.json"), "{\"user\":\"u\",\"password\":\"old\"}");
 
-        assertThat(login("NATS_CONTEXT", "a", "NATS_PASSWORD", "new").credentials())
+        assertThat(findSystemSettings("NATS_CONTEXT", "a", "NATS_PASSWORD", "new")
+                        .credentials())
                 .isEqualTo(new Credentials.UserPassword("u", "new"));
-        assertThat(login("NATS_CONTEXT", "a", "NATS_TOKEN", "t").credentials())
+        assertThat(findSystemSettings("NATS_CONTEXT", "a", "NATS_TOKEN", "t").credentials())
                 .isEqualTo(new Credentials.UserPassword("u", "old"));
     }
 

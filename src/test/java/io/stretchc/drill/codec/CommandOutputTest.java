@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CommandOutputTest {
     @Test
     void auditOutputIsParsedAndOtherTextIsNot() {
-        AuditOutput facts = CommandOutput.read(AuditOutput.class, """
+        AuditOutput audit = CommandOutput.read(AuditOutput.class, """
                 {"verdict": "broken", "lost": 4, "streams": [{"name": "A",
                   "lost": {"messages": 4, "prefix": {"messages": 4, "intervals": ["w1:1-3", "w2:7"]},
                     "middle": {"messages": 0, "intervals": []}, "postfix": {"messages": 0, "intervals": []},
@@ -23,7 +23,7 @@ class CommandOutputTest {
                 """).orElseThrow();
 
         var none = new AuditOutput.Messages(0, List.of());
-        assertThat(facts)
+        assertThat(audit)
                 .isEqualTo(new AuditOutput(
                         AuditReport.Verdict.VIOLATED,
                         List.of(new AuditOutput.Stream(

@@ -56,11 +56,11 @@ class RpoTest {
     /** A stream whose only replica was wiped restarts at sequence 1, and so does its consumer. */
     @Test
     void ackFloorMayGoBackOnlyIfItsStreamLostData() {
-        var facts = Drills.audit(0, "a:1", 0, new AuditOutput.Floor(true));
+        var audit = Drills.audit(0, "a:1", 0, new AuditOutput.Floor(true));
 
-        assertThat(Rpo.of(facts, view, lossWith(survivingUpTo(0))).otherViolations())
+        assertThat(Rpo.of(audit, view, lossWith(survivingUpTo(0))).otherViolations())
                 .isZero();
-        assertThat(Rpo.of(facts, view, List.of()).otherViolations()).isEqualTo(1);
+        assertThat(Rpo.of(audit, view, List.of()).otherViolations()).isEqualTo(1);
     }
 
     private static List<Rpo.SurvivingData> lossWith(SortedMap<String, Long> held) {

@@ -54,7 +54,7 @@ class StateFileTest {
     }
 
     @Test
-    void whatIsWrittenIsRead() throws Exception {
+    void labStateSurvivesARoundTrip() throws Exception {
         Path path = directory.resolve("lab.json");
         var file = new StateFile(path);
         assertThat(file.read()).isEmpty();
@@ -68,7 +68,7 @@ class StateFileTest {
     }
 
     @Test
-    void theStateThatAnEarlierReleaseWroteIsRead() throws Exception {
+    void labStateOfAnEarlierVersionIsRead() throws Exception {
         Path path = Files.writeString(directory.resolve("lab.json"), """
                 {
                   "format" : 1,
@@ -119,7 +119,7 @@ class StateFileTest {
                 "{\"format\":1,\"clusters\":[{}]}",
                 "{\"format\":1,\"name\":\"../x\",\"clusters\":[{\"name\":\"a\",\"user\":\"u\",\"system\":\"s\"}]}"
             })
-    void whatIsNoStateIsRefusedWithAWayOut(String text) throws IOException {
+    void invalidLabStateIsRefusedWithARemedy(String text) throws IOException {
         Path path = directory.resolve("lab.json");
         Files.writeString(path, text);
 
@@ -141,7 +141,7 @@ class StateFileTest {
     }
 
     @Test
-    void namesMeanServersSitesOrClusters() throws Exception {
+    void selectorNamesAServerASiteOrACluster() throws Exception {
         var targets = new ServerSelector(state(directory));
         assertThat(targets.serversAndStandbys(List.of("us"))).hasSize(1);
         assertThat(targets.servers(List.of("us"))).isEmpty();

@@ -96,7 +96,7 @@ public class OddSnapshotsTest {
             if (result instanceof PlanResult.Planned planned) {
                 // The verifier refuses a plan that this state cannot complete, and throws for a bug of the planner.
                 assertThatCode(() -> new PlanVerifier().verify(input, result))
-                        .as("seed %d, %s: %s%n%s", seed, scenario, LostSite.ids(planned.plan()), Oddity.told(odd))
+                        .as("seed %d, %s: %s%n%s", seed, scenario, LostSite.ids(planned.plan()), Oddity.summarize(odd))
                         .doesNotThrowAnyException();
             } else if (result instanceof PlanResult.Refused refused) {
                 assertThat(refused.reasons())
@@ -125,7 +125,7 @@ public class OddSnapshotsTest {
     /** Injects one fault into a snapshot. */
     private record Oddity(Random random) {
         /** Summarizes a snapshot for a failure message. */
-        static String told(ClusterSnapshot odd) {
+        static String summarize(ClusterSnapshot odd) {
             var text = new StringBuilder("answer: ");
             odd.servers()
                     .forEach(s -> text.append(s.name())

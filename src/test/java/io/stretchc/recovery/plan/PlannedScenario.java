@@ -83,23 +83,29 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
                         LostSite.RICH,
                         StalePeerFixtures.purge(version));
             case "fallback" ->
-                silent(
+                withUnreachableServer(
                         word,
                         UnreachableServerFixtures.world(version, "us_2"),
                         UnreachableServerFixtures.fallback(version));
             case "fallback-undo" ->
-                silent(word, UnreachableServerFixtures.back(version), UnreachableServerFixtures.undo(version));
+                withUnreachableServer(
+                        word, UnreachableServerFixtures.back(version), UnreachableServerFixtures.undo(version));
             case "replace" ->
-                silent(
+                withUnreachableServer(
                         word,
                         UnreachableServerFixtures.world(version, "us_2"),
                         UnreachableServerFixtures.replace(version));
             case "home" ->
-                silent(word, UnreachableServerFixtures.back(version), UnreachableServerFixtures.home(version));
+                withUnreachableServer(
+                        word, UnreachableServerFixtures.back(version), UnreachableServerFixtures.home(version));
             case "refill" ->
-                silent(word, UnreachableServerFixtures.blankLeader(version), UnreachableServerFixtures.refill(version));
+                withUnreachableServer(
+                        word,
+                        UnreachableServerFixtures.blankLeader(version),
+                        UnreachableServerFixtures.refill(version));
             case "upgrade" ->
-                silent(word, UnreachableServerFixtures.world(version), UnreachableServerFixtures.upgrade(version));
+                withUnreachableServer(
+                        word, UnreachableServerFixtures.world(version), UnreachableServerFixtures.upgrade(version));
             case "converge" -> {
                 var seen = ChangedTopology.cluster(version).snapshot();
                 yield new PlannedScenario(
@@ -146,7 +152,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
         return with(world, reserves, world.removed());
     }
 
-    private static PlannedScenario silent(String word, World world, Plan plan) {
+    private static PlannedScenario withUnreachableServer(String word, World world, Plan plan) {
         return new PlannedScenario(word, world, UnreachableServerFixtures.TOPOLOGY, plan);
     }
 

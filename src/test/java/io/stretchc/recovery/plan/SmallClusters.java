@@ -140,9 +140,10 @@ public final class SmallClusters {
                     ServerState.JetStream.ENABLED,
                     new ServerState.Now("N" + name, "2026-01-01T00:00:00Z", null, view, 0, 0)));
         }
-        boolean told = leader != null || (ServerFact.META_RESCUE.isTrueFor(version) && !alive.isEmpty());
-        List<Member> members =
-                told ? models.keySet().stream().map(n -> member(n, alive)).toList() : List.of();
+        boolean reportsMembers = leader != null || (ServerFact.META_RESCUE.isTrueFor(version) && !alive.isEmpty());
+        List<Member> members = reportsMembers
+                ? models.keySet().stream().map(n -> member(n, alive)).toList()
+                : List.of();
         var meta =
                 new MetaGroup(size, members, new MetaGroup.Now(leader, leader == null ? List.of() : List.of(leader)));
         var seen = new ArrayList<StreamState>();

@@ -77,7 +77,7 @@ final class ReferencePlans {
                     .mapToLong(c -> c.lastSequence())
                     .max()
                     .orElse(0);
-            Impact fate = stream.replicas() == 1
+            Impact impact = stream.replicas() == 1
                     ? held.isEmpty() ? Impact.SINGLE_LOST : Impact.SINGLE_ALIVE
                     : held.isEmpty()
                             ? Impact.NONE_ALIVE
@@ -87,7 +87,7 @@ final class ReferencePlans {
             losses.add(new LossEntry(
                     stream.id().account(),
                     stream.id().name(),
-                    fate,
+                    impact,
                     List.copyOf(held.keySet()),
                     last,
                     last,

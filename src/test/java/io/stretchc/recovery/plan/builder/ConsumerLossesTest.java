@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the loss report for consumers with fewer replicas than their stream, or without a quorum. */
 class ConsumerLossesTest {
     /** {@code us_2} is unreachable and has the only replica of {@code c1}. */
-    private static Plan silentServer(Scenario scenario) {
+    private static Plan planWithUnreachableServer(Scenario scenario) {
         World world = World.healthy();
         world.stream("foo").unseen.add("c1");
         world.killed("us_2");
@@ -35,7 +35,8 @@ class ConsumerLossesTest {
 
     @Test
     void fallbackResetsConsumerWithoutSurvivingReplica() {
-        assertThat(silentServer(new Scenario.Fallback(List.of(), false)).consumers())
+        assertThat(planWithUnreachableServer(new Scenario.Fallback(List.of(), false))
+                        .consumers())
                 .singleElement()
                 .satisfies(l -> {
                     assertThat(l.consumers()).containsExactly("c1");
@@ -46,7 +47,7 @@ class ConsumerLossesTest {
 
     @Test
     void replacementResetsConsumerWithoutSurvivingReplica() {
-        assertThat(silentServer(new Scenario.Replace(new ServerName("us_2"), null))
+        assertThat(planWithUnreachableServer(new Scenario.Replace(new ServerName("us_2"), null))
                         .consumers())
                 .extracting(ConsumerLoss::outcome)
                 .containsExactly(Outcome.LOST);

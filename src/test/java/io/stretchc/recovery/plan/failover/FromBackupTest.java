@@ -155,7 +155,7 @@ final class FromBackupTest {
 
     @ParameterizedTest
     @CsvSource({"2.14.5, false", "2.15.1, true"})
-    void sourcingStreamThatCopiesRestoredMessagesAgainIsReported(String version, boolean said) {
+    void sourcingStreamThatCopiesRestoredMessagesAgainIsReported(String version, boolean isReported) {
         World lost = LostSite.of(version);
         lost.stream("foo").more =
                 ",\"sources\":[{\"name\":\"usr\",\"subject_transforms\":[{\"src\":\">\"}]},{\"name\":\"usr3\"}]";
@@ -167,7 +167,7 @@ final class FromBackupTest {
                 .singleElement()
                 .satisfies(l -> assertThat(l.reason()
                                 .endsWith("On nats-server 2.15.1, `foo` takes all restored messages once more."))
-                        .isEqualTo(said));
+                        .isEqualTo(isReported));
     }
 
     /** The backup ends at 44. */

@@ -111,7 +111,7 @@ class SmallRecoveriesTest {
         proved(plan, start, topology, dead);
         boolean whole = dead.stream().allMatch(n -> n.startsWith("a"));
         if (whole) {
-            wayBack(AfterRecovery.after(start, plan), scenario, topology, dead);
+            checkFailback(AfterRecovery.after(start, plan), scenario, topology, dead);
         }
         return "planned";
     }
@@ -126,7 +126,7 @@ class SmallRecoveriesTest {
     }
 
     /** When only the site was lost, it comes back: with what was planned for that, or there is nothing to do. */
-    private void wayBack(World after, Scenario scenario, ResolvedTopology topology, SortedSet<String> dead) {
+    private void checkFailback(World after, Scenario scenario, ResolvedTopology topology, SortedSet<String> dead) {
         Scenario back = scenario instanceof Scenario.Recover ? new Scenario.Restore(A) : new Scenario.Return(A);
         ClusterSnapshot seen = AfterRecovery.observe(after);
         PlanResult result =
