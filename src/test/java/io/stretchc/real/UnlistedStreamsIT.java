@@ -63,7 +63,7 @@ final class UnlistedStreamsIT {
             String id = text.replaceAll("(?s).*\nid: \"sha256:(\\w{12}).*", "$1");
             CommandRun done =
                     lab.runOk("apply", next.toString(), "--approve", id, "--attest-lost", "us", "--reason", "a test");
-            assertThat(done.err()).contains("the stream `alone` of `acc1`, which had no copy left, exists again");
+            assertThat(done.err()).contains("`acc1/alone`", "`stretchc restore-stream`");
             assertThat(lab.runOk("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString())
                             .err())
                     .contains("Nothing to do");
