@@ -8,6 +8,8 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.StretchcException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -50,10 +52,17 @@ abstract class AbstractCommand implements Callable<Integer> {
         } catch (UsageException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         } catch (StretchcException e) {
+            logFailureReason(e);
             return console.fail(ExitCode.of(e), e.getMessage());
         } catch (CommandExitException e) {
             return e.getMessage() == null ? e.exit() : console.fail(e.exit(), e.getMessage());
         }
+    }
+
+    private static void logFailureReason(StretchcException failure) {
+        // No static logger: this class is loaded before the options are parsed.
+        Logger log = LoggerFactory.getLogger(AbstractCommand.class);
+        failure.failureReason().ifPresent(reason -> log.debug("Failure reason: {}", reason.name()));
     }
 
     final CommandSpec rootSpec() {

@@ -45,6 +45,7 @@ public record GoldenFile(Path path) {
 
     private void write(String text) {
         try {
+            Files.createDirectories(path.toAbsolutePath().getParent());
             Files.write(path, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
