@@ -65,12 +65,16 @@ public enum Invariant {
         return title;
     }
 
-    /** Returns the remedy for a violation: the last section of the invariant's page. */
+    /** Returns the text of the {@link #suggestedRemedy}, as the invariant's page has it. */
     public String remedy() {
+        return suggestedRemedy().template();
+    }
+
+    /** Returns the remedy for a violation: the last section of the invariant's page. */
+    public Remedy suggestedRemedy() {
         String page = PackagedText.read("codes/" + name() + ".md");
-        return page.substring(page.indexOf(REMEDY_HEADING) + REMEDY_HEADING.length())
-                .strip()
-                .replace('\n', ' ');
+        String section = page.substring(page.indexOf(REMEDY_HEADING) + REMEDY_HEADING.length());
+        return new Remedy(section.strip().replace('\n', ' '));
     }
 
     /** Returns whether a plan can establish the invariant. Only these are checked at the end of a plan. */

@@ -114,7 +114,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
 
     /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */
     private void addRemedy(Invariant invariant) {
-        String text = invariant.remedy().replace("TOPOLOGY", commandSuffix);
+        String text = invariant.suggestedRemedy().render(commandSuffix);
         if (steps.stream().noneMatch(step -> step.text().endsWith(text))) {
             addManualStep(text);
         }

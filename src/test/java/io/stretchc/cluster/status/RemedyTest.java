@@ -1,0 +1,22 @@
+package io.stretchc.cluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class RemedyTest {
+    private static final Remedy REMEDY =
+            new Remedy("`stretchc plan TOPOLOGY`, `stretchc status TOPOLOGY`, `stretchc explain IV204`");
+
+    @Test
+    void everyPlaceholderGetsTheArgumentsVerbatim() {
+        assertThat(REMEDY.render("'$1 TOPOLOGY'"))
+                .isEqualTo("`stretchc plan '$1 TOPOLOGY'`, `stretchc status '$1 TOPOLOGY'`, `stretchc explain IV204`");
+    }
+
+    @Test
+    void placeholdersAreDroppedWithoutArguments() {
+        assertThat(REMEDY.renderWithoutArguments())
+                .isEqualTo("`stretchc plan`, `stretchc status`, `stretchc explain IV204`");
+    }
+}
