@@ -24,9 +24,16 @@ final class CredentialFile {
     }
 
     static CredentialsException unreadable(String fileKind, String path, String reason) {
+        return new CredentialsException(StretchcException.Kind.INVALID, describeUnusable(fileKind, path, reason));
+    }
+
+    static CredentialsException invalidPem(String fileKind, String path, Pem.Defect defect) {
         return new CredentialsException(
-                StretchcException.Kind.INVALID,
-                "The " + fileKind + " " + Messages.quote(path) + " cannot be used: " + reason + ".");
+                StretchcException.Kind.INVALID, defect, describeUnusable(fileKind, path, defect.description()));
+    }
+
+    private static String describeUnusable(String fileKind, String path, String reason) {
+        return "The " + fileKind + " " + Messages.quote(path) + " cannot be used: " + reason + ".";
     }
 
     /** Replaces {@code ~} and variables in a path, as the {@code nats} CLI does. */

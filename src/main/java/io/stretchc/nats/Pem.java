@@ -1,5 +1,6 @@
 package io.stretchc.nats;
 
+import io.stretchc.language.diag.FailureReason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -24,14 +25,46 @@ import org.bouncycastle.util.io.pem.PemReader;
 /** Parses certificates, and keys in the formats of openssl: PKCS#8, PKCS#1 (RSA) and SEC 1 (EC). */
 final class Pem {
     private Pem() {}
-    /** A defect of a PEM file. Unlike the JDK's messages, this one is written for the operator. */
-    static final class InvalidPemException extends GeneralSecurityException {
-        InvalidPemException(String message) {
-            super(message);
+    /** What makes a PEM file unusable. */
+    enum Defect implements FailureReason {
+        /** The file has no certificate block. */
+        NO_CERTIFICATE("it holds no certificate"),
+        /** The file has no private key block. */
+        NO_PRIVATE_KEY("it holds no private key"),
+        /** The key needs a passphrase. */
+        ENCRYPTED_KEY("the key is encrypted; save it without a passphrase"),
+        /** The key block cannot be decoded. */
+        UNREADABLE_KEY("its key is cut off, or of a type that Java does not support"),
+        /** A block is incomplete. */
+        TRUNCATED("it is cut off");
+
+        private final String description;
+
+        Defect(String description) {
+            this.description = description;
         }
 
-        InvalidPemException(String message, Throwable cause) {
-            super(message, cause);
+        String description() {
+            return description;
+        }
+    }
+
+    /** A defect of a PEM file. Unlike the JDK's messages, this one is written for the operator. */
+    static final class InvalidPemException extends GeneralSecurityException {
+        private final Defect defect;
+
+        InvalidPemException(Defect defect) {
+            super(defect.description());
+            this.defect = defect;
+        }
+
+        InvalidPemException(Defect defect, Throwable cause) {
+            super(defect.description(), cause);
+            this.defect = defect;
+        }
+
+        Defect defect() {
+            return defect;
         }
     }
 
@@ -45,7 +78,7 @@ final class Pem {
             }
         }
         if (all.isEmpty()) {
-            throw new InvalidPemException("it holds no certificate");
+            throw new InvalidPemException(Defect.NO_CERTIFICATE);
         }
         return all;
     }
@@ -55,9 +88,9 @@ final class Pem {
         PemObject block = parseBlocks(text).stream()
                 .filter(b -> b.getType().endsWith("PRIVATE KEY"))
                 .findFirst()
-                .orElseThrow(() -> new InvalidPemException("it holds no private key"));
+                .orElseThrow(() -> new InvalidPemException(Defect.NO_PRIVATE_KEY));
         if (block.getType().startsWith("ENCRYPTED") || !block.getHeaders().isEmpty()) {
-            throw new InvalidPemException("the key is encrypted; save it without a passphrase");
+            throw new InvalidPemException(Defect.ENCRYPTED_KEY);
         }
         try {
             PrivateKeyInfo key = toPkcs8(block.getType(), block.getContent());
@@ -67,7 +100,7 @@ final class Pem {
             return KeyFactory.getInstance(isEllipticCurve ? "EC" : type.getId())
                     .generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
-            throw new InvalidPemException("its key is cut off, or of a type that Java does not support", e);
+            throw new InvalidPemException(Defect.UNREADABLE_KEY, e);
         }
     }
 
@@ -94,7 +127,7 @@ final class Pem {
             }
             return blocks;
         } catch (IOException | RuntimeException e) {
-            throw new InvalidPemException("it is cut off", e);
+            throw new InvalidPemException(Defect.TRUNCATED, e);
         }
     }
 }

@@ -75,7 +75,7 @@ final class SslContexts {
         try {
             return parser.read(text);
         } catch (Pem.InvalidPemException e) {
-            throw CredentialFile.unreadable(fileKind, path, String.valueOf(e.getMessage()));
+            throw CredentialFile.invalidPem(fileKind, path, e.defect());
         } catch (GeneralSecurityException e) {
             throw CredentialFile.unreadable(fileKind, path, "it holds no " + fileKind + " that can be read");
         }

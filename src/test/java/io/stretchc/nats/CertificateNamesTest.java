@@ -2,8 +2,10 @@ package io.stretchc.nats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.GoldenTexts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +14,9 @@ final class CertificateNamesTest {
     private static final CertificateNames NAMES = new CertificateNames(
             List.of("n1.example.com", "*.eu.example.com", "*x.example.com", "10.0.0.9"),
             List.of("10.0.0.1", "0:0:0:0:0:0:0:1"));
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
 
     @ParameterizedTest
     @CsvSource({
@@ -36,10 +41,13 @@ final class CertificateNamesTest {
 
     @Test
     void mismatchMessageHasBothNamesAndARemedy() {
-        assertThat(new CertificateNames(List.of("other.example"), List.of()).describeMismatch(List.of("127.0.0.1")))
-                .contains("is for `other.example`", "not for `127.0.0.1`", "--tls-name other.example");
-        assertThat(new CertificateNames(List.of(), List.of()).describeMismatch(List.of("h1")))
-                .contains("names no host", "not for `h1`")
-                .doesNotContain("--tls-name");
+        String otherName =
+                new CertificateNames(List.of("other.example"), List.of()).describeMismatch(List.of("127.0.0.1"));
+        String noName = new CertificateNames(List.of(), List.of()).describeMismatch(List.of("h1"));
+
+        assertThat(otherName).contains("`other.example`", "`127.0.0.1`", "--tls-name other.example");
+        assertThat(noName).contains("subjectAltName", "`h1`").doesNotContain("--tls-name");
+        wording.expect(otherName);
+        wording.expect(noName);
     }
 }

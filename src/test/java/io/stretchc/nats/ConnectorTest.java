@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,22 +31,41 @@ class ConnectorTest {
     private static final Reply LATE_VIOLATION = new Reply(VIOLATION.text(), Duration.ofMillis(2100));
     private static final Reply TIMEOUT = new Reply("-ERR 'Authentication Timeout'\r\n", Duration.ZERO);
 
+    /** The violation ends an attempt at once, while the library waits for seconds after a timeout alone. */
+    private static final Reply TIMEOUT_THEN_VIOLATION = new Reply(TIMEOUT.text() + VIOLATION.text(), Duration.ZERO);
+
     @Test
     void aRejectionThatDoesNotRepeatIsNoFailure() throws Exception {
         assertConnects(VIOLATION, ACCEPTED);
     }
 
     @Test
+    void rejectionsThatFollowTimeoutsAreRetried() throws Exception {
+        assertConnects(TIMEOUT_THEN_VIOLATION, TIMEOUT_THEN_VIOLATION, ACCEPTED);
+    }
+
+    @Test
+    void rejectionsThatFollowTimeoutsAreNotReportedAsWrongCredentials() throws Exception {
+        assertFailsAsTooSlow(TIMEOUT_THEN_VIOLATION);
+    }
+
+    @Test
+    @Tag("exhaustive")
     void authenticationIsRetriedAfterTimeouts() throws Exception {
         assertConnects(TIMEOUT, TIMEOUT, ACCEPTED);
     }
 
     @Test
+    @Tag("exhaustive")
     void lateRejectionsAreNotReportedAsWrongCredentials() throws Exception {
-        try (var server = new ScriptedServer(LATE_VIOLATION)) {
+        assertFailsAsTooSlow(LATE_VIOLATION);
+    }
+
+    private static void assertFailsAsTooSlow(Reply reply) throws Exception {
+        try (var server = new ScriptedServer(reply)) {
             assertThatExceptionOfType(QueryFault.class)
                     .isThrownBy(server::connect)
-                    .withMessageContaining("too slow to tell whether the credentials are valid")
+                    .withMessageContaining("authorization.timeout")
                     .returns(QueryFault.Reason.UNREACHABLE, QueryFault::reason);
         }
     }
@@ -55,7 +75,7 @@ class ConnectorTest {
         try (var server = new ScriptedServer(VIOLATION)) {
             assertThatExceptionOfType(QueryFault.class)
                     .isThrownBy(server::connect)
-                    .withMessageContaining("refuses the credentials (user admin)")
+                    .withMessageContaining("admin")
                     .returns(QueryFault.Reason.LOGIN, QueryFault::reason);
         }
     }

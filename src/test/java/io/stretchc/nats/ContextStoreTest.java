@@ -3,6 +3,8 @@ package io.stretchc.nats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.cluster.GoldenTexts;
+import io.stretchc.language.diag.NameSuggester;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +12,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads contexts in the format of the nats CLI. */
 final class ContextStoreTest {
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
+
     @TempDir
     private Path home = Path.of("");
 
@@ -129,7 +136,11 @@ final class ContextStoreTest {
                     .message()
                     .matches("[A-Z][^\\n]*[.?]");
         }
-        assertThatThrownBy(() -> contexts.load("brokn")).hasMessageContaining("Did you mean `broken`?");
-        assertThatThrownBy(() -> contexts.load("broken")).hasMessageContaining("line 2");
+        assertThatThrownBy(() -> contexts.load("brokn"))
+                .hasMessageEndingWith(NameSuggester.didYouMean("brokn", List.of("broken")))
+                .satisfies(e -> wording.expect(String.valueOf(e.getMessage())));
+        assertThatThrownBy(() -> contexts.load("broken"))
+                .hasMessageContaining("2")
+                .satisfies(e -> wording.expect(String.valueOf(e.getMessage())));
     }
 }

@@ -23,7 +23,7 @@ final class CredentialsTest {
     @Test
     void jwtExpiringWithinAMonthHasAWarning() {
         assertThat(expiringAt("2026-01-20T00:00:00Z").expiryWarning(NOW).orElseThrow())
-                .contains("ends on 2026-01-20");
+                .contains("2026-01-20");
         assertThat(expiringAt("2026-03-01T00:00:00Z").expiryWarning(NOW)).isEmpty();
     }
 

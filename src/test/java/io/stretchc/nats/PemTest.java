@@ -47,8 +47,9 @@ final class PemTest {
         openssl(command);
 
         assertThatThrownBy(() -> Pem.parsePrivateKey(Files.readString(directory.resolve("key"))))
-                .isInstanceOf(GeneralSecurityException.class)
-                .hasMessageContaining("encrypted");
+                .isInstanceOfSatisfying(
+                        Pem.InvalidPemException.class,
+                        e -> assertThat(e.defect()).isEqualTo(Pem.Defect.ENCRYPTED_KEY));
     }
 
     @Test

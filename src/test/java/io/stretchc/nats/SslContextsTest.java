@@ -88,9 +88,9 @@ class SslContextsTest {
     @Test
     void encryptedKeyIsReportedAsEncrypted() {
         assertThatThrownBy(() -> SslContexts.create(files(null, "client.crt", "encrypted.key")))
-                .isInstanceOf(CredentialsException.class)
-                .message()
-                .contains("is encrypted");
+                .isInstanceOfSatisfying(
+                        CredentialsException.class,
+                        e -> assertThat(e.failureReason()).contains(Pem.Defect.ENCRYPTED_KEY));
     }
 
     private static void assertRejected(TlsFiles files, String name, String secret) {

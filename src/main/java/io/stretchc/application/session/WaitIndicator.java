@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Shows what a command is waiting for, once the wait gets long. On a terminal, this is a last line that is updated in
  * place and erased before other output. Elsewhere, it is a new line at growing intervals.
  */
-final class WaitIndicator {
+public final class WaitIndicator {
+    /** Begins a progress line that is not written to a terminal. Drills leave such lines out when they compare refusals. */
+    public static final String PROGRESS_PREFIX = "waiting: ";
+
     private static final long TERMINAL_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long PIPE_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long MAX_PIPE_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
@@ -56,7 +59,7 @@ final class WaitIndicator {
             err.print(CLEAR_LINE + (line.length() > maxWidth ? line.substring(0, maxWidth - 1) + "…" : line));
         } else {
             dueNanos = now + Math.min(MAX_PIPE_INTERVAL_NANOS, now - lastOutputNanos);
-            err.println("  waiting: " + subject.get());
+            err.println("  " + PROGRESS_PREFIX + subject.get());
         }
         err.flush();
         isVisible = terminal.err();

@@ -114,9 +114,11 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
 
     /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */
     private void addRemedy(Invariant invariant) {
-        String text = invariant.suggestedRemedy().render(commandSuffix);
+        Remedy remedy = invariant.suggestedRemedy();
+        String text = remedy.render(commandSuffix);
+        // REMOVE: compare NextStep.remedy once refusals set it
         if (steps.stream().noneMatch(step -> step.text().endsWith(text))) {
-            addManualStep(text);
+            steps.add(NextStep.manual(text, remedy));
         }
     }
 

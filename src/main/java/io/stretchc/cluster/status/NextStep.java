@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
@@ -11,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param text when and why to take the step
  * @param command the command line to run; null for a manual step
  * @param servers the servers that need a stand-in, for {@link Kind#DECLARE_STAND_INS}; otherwise empty
+ * @param remedy the remedy that the text ends with, so that no later step repeats it; null if there is none
  */
 public record NextStep(
         @JsonProperty("kind") Kind kind,
         @JsonProperty("text") String text,
         @JsonProperty("command") @Nullable String command,
-        @JsonProperty("servers") List<ServerName> servers) {
+        @JsonProperty("servers") List<ServerName> servers,
+        @JsonIgnore @Nullable Remedy remedy) {
     /** What the operator is asked to do. */
     public enum Kind {
         /** Create the plan that brings the cluster to its declared state. */
@@ -47,14 +50,18 @@ public record NextStep(
     }
 
     public static NextStep run(Kind kind, String text, String command) {
-        return new NextStep(kind, text, command, List.of());
+        return new NextStep(kind, text, command, List.of(), null);
     }
 
     public static NextStep manual(String text) {
-        return new NextStep(Kind.MANUAL, text, null, List.of());
+        return new NextStep(Kind.MANUAL, text, null, List.of(), null);
+    }
+    /** Creates a manual step whose text ends with the rendered remedy. */
+    public static NextStep manual(String text, Remedy remedy) {
+        return new NextStep(Kind.MANUAL, text, null, List.of(), remedy);
     }
 
     public static NextStep declareStandIns(String text, List<ServerName> servers) {
-        return new NextStep(Kind.DECLARE_STAND_INS, text, null, servers);
+        return new NextStep(Kind.DECLARE_STAND_INS, text, null, servers, null);
     }
 }

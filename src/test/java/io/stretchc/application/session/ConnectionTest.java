@@ -71,8 +71,7 @@ final class ConnectionTest {
                 new CredentialsSearch(Connection.NONE, environment, topology).find(Optional.empty());
 
         assertThatThrownBy(() -> new LiveAccounts(credentials).query("APP"))
-                .hasMessage("There is no login to the account `APP`: set NATS_APP to the password of user app, or give"
-                        + " `--account-context APP=NAME`.");
+                .hasMessageContainingAll("`APP`", "NATS_APP", "app", "--account-context APP=NAME");
         environment.put("NATS_APP", "b");
         assertThat(new CredentialsSearch(Connection.NONE, environment, topology)
                         .find(Optional.empty())

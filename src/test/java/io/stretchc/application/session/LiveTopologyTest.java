@@ -2,26 +2,33 @@ package io.stretchc.application.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class LiveTopologyTest {
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
+
     @Test
     void versionAdviceSuggestsUpgradingOlderServersAndDeclaringNewerOnes() {
         World world = World.healthy(); // on 2.10.27
 
         assertThat(advice("2.10.27", world)).isEmpty();
-        assertThat(advice("2.12.15", world))
-                .hasValueSatisfying(a -> assertThat(a).endsWith("stretchc plan --release 2.12.15 t.yaml"));
-        assertThat(advice("2.10.20", world))
-                .hasValueSatisfying(a -> assertThat(a).endsWith("Declare what runs, `server_version: 2.10.27`."));
+        String older = advice("2.12.15", world).orElseThrow();
+        String newer = advice("2.10.20", world).orElseThrow();
         world.server("us_1").version = "2.12.15";
-        assertThat(advice("2.10.27", world))
-                .hasValueSatisfying(a ->
-                        assertThat(a).endsWith("and complete the upgrade: stretchc plan --release 2.12.15 t.yaml"));
+        String mixed = advice("2.10.27", world).orElseThrow();
+
+        assertThat(older).endsWith("stretchc plan --release 2.12.15 t.yaml").doesNotContain("server_version");
+        assertThat(newer).contains("`server_version: 2.10.27`").doesNotContain("--release");
+        assertThat(mixed).contains("`server_version: 2.12.15`").endsWith("stretchc plan --release 2.12.15 t.yaml");
+        List.of(older, newer, mixed).forEach(wording::expect);
     }
 
     private static Optional<String> advice(String declared, World world) {

@@ -2,6 +2,7 @@ package io.stretchc.application.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.recovery.run.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -10,11 +11,17 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class WaitIndicatorTest {
     private static final String CLEAR = "\r\u001b[K";
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
 
     private final StringWriter shown = new StringWriter();
     private final ManualClock clock = new ManualClock();
@@ -64,9 +71,18 @@ class WaitIndicatorTest {
         console.say("Done.");
         advanceSeconds(console, 9);
 
-        assertThat(shown.toString())
-                .isEqualTo(CLEAR + "waiting 2 s: servers" + CLEAR + "waiting 3 s: servers" + CLEAR
-                        + "waiting 3 s: a stream that has a very …" + CLEAR + "Done.\n");
+        List<String> updates = List.of(shown.toString().split(Pattern.quote(CLEAR), -1));
+        assertThat(updates)
+                .satisfiesExactly(
+                        start -> assertThat(start).isEmpty(),
+                        first -> assertThat(first).contains("2", "servers"),
+                        second -> assertThat(second).contains("3", "servers"),
+                        truncated -> assertThat(truncated)
+                                .contains("3", "a stream")
+                                .endsWith("…")
+                                .hasSize(39),
+                        output -> assertThat(output).isEqualTo("Done.\n"));
+        updates.subList(1, 4).forEach(wording::expect);
     }
 
     @Test
@@ -76,7 +92,8 @@ class WaitIndicatorTest {
         console.waits("servers");
         advanceSeconds(console, 100);
 
-        assertThat(shown.toString().lines()).hasSize(6).containsOnly("  waiting: servers");
+        assertThat(shown.toString().lines()).hasSize(6).allMatch(line -> line.contains("servers"));
+        shown.toString().lines().distinct().forEach(wording::expect);
     }
 
     @Test

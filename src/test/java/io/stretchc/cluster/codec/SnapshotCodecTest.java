@@ -3,6 +3,7 @@ package io.stretchc.cluster.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.JsonOutput;
+import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.codec.SnapshotCodec.Reading;
 import io.stretchc.cluster.observe.ManyStreams;
 import io.stretchc.cluster.observe.QueryFault;
@@ -15,9 +16,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class SnapshotCodecTest {
     private static final long LIMIT = 100 << 20;
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
 
     private final SnapshotCodec codec = new SnapshotCodec();
 
@@ -63,15 +68,17 @@ final class SnapshotCodecTest {
 
             assertThat(reading).as("cut at " + end).isInstanceOf(Reading.Bad.class);
         }
-        assertThat(((Reading.Bad) read(text.substring(0, text.length() / 2))).reason())
-                .contains("cut off at line")
-                .contains("stretchc observe -o FILE");
+        String reason = ((Reading.Bad) read(text.substring(0, text.length() / 2))).reason();
+        assertThat(reason).contains("stretchc observe -o FILE");
+        wording.expect(reason);
     }
 
     @Test
     void editedSnapshotIsRefused() throws Exception {
         String text = text(sampleSnapshot());
 
+        Reading checksumMismatch = read(text.replaceFirst("\"checksum\":\"crc32c:", "$0f"));
+        wording.expect(((Reading.Bad) checksumMismatch).reason());
         for (String changed : List.of(
                 text.replace("\"name\":\"s3\"", "\"name\":\"s9\""),
                 text.replaceFirst("\"messages\":[0-9]+", "\"messages\":77"),
@@ -80,7 +87,7 @@ final class SnapshotCodecTest {
                 text.replace("\n", "\r\n"),
                 text + "\n")) {
             assertThat(changed).isNotEqualTo(text);
-            assertThat(((Reading.Bad) read(changed)).reason()).contains("checksum mismatch");
+            assertThat(read(changed)).isEqualTo(checksumMismatch);
         }
         for (String odd : List.of(
                 text.replace("\"format\":1", "\"format\":2"),
@@ -106,7 +113,7 @@ final class SnapshotCodecTest {
 
         Reading reading = codec.read(new ByteArrayInputStream(bytes), 500, Runnable::run);
 
-        assertThat(((Reading.Bad) reading).reason()).contains("larger than 500 bytes");
+        assertThat(((Reading.Bad) reading).reason()).contains("500");
     }
 
     @Test

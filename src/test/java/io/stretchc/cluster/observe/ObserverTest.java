@@ -3,6 +3,7 @@ package io.stretchc.cluster.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -26,13 +27,20 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Observes fake clusters that reply as servers of several versions do, or with malformed data. */
 final class ObserverTest {
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
+
     private record FixedReplies(List<String> ping, Map<String, String> jsz) implements Snapshots.Answers {
         @Override
         public String answer(String server, String what, String payload) {
@@ -91,7 +99,10 @@ final class ObserverTest {
         assertThat(snapshot.meta().now().claims()).containsExactly(new ServerName("a"), new ServerName("b"));
         assertThat(snapshot.streams().get(0).now().leader()).isNull();
         assertThat(snapshot.gaps())
-                .contains(new Gap("stream A/S", "more than one server claims to be its leader: a, b"));
+                .filteredOn(gap ->
+                        gap.subject().equals("stream A/S") && gap.reason().contains("a, b"))
+                .singleElement()
+                .satisfies(gap -> wording.expect(gap.reason()));
     }
 
     @Test
@@ -102,9 +113,12 @@ final class ObserverTest {
         var file = new ByteArrayOutputStream();
         new SnapshotCodec().write(snapshot, file);
 
-        assertThat(snapshot.streams().get(0).config().json()).doesNotContain("not shown");
-        assertThat(file.toString(StandardCharsets.UTF_8))
-                .contains("{\"metadata\":{\"token\":\"(a secret, not shown)\"},\"num_replicas\":2}");
+        assertThat(snapshot.streams().get(0).config().json()).contains("\"token\":\"abc\"");
+        assertThat(file.toString(StandardCharsets.UTF_8)).doesNotContain("\"abc\"");
+        Matcher config = Pattern.compile("\\{\"metadata\":\\{\"token\":\"([^\"]+)\"},\"num_replicas\":2}")
+                .matcher(file.toString(StandardCharsets.UTF_8));
+        assertThat(config.find()).isTrue();
+        wording.expect(config.group(1));
         assertThat(snapshot.gaps()).extracting(Gap::kind).contains(Gap.Kind.STREAM);
     }
 
@@ -363,7 +377,7 @@ final class ObserverTest {
     @Test
     void credentialsOfANonSystemAccountFailAsALoginError() {
         assertThat(observeWithoutPingReplies(new ClusterQuery.Reply.Answer("{\"data\":{\"account\":\"ACC1\"}}")))
-                .hasMessageContaining("The login is to the account `ACC1`")
+                .hasMessageContaining("`ACC1`")
                 .returns(QueryFault.Reason.LOGIN, QueryFault::reason);
         assertThat(observeWithoutPingReplies(new ClusterQuery.Reply.NobodyThere()))
                 .returns(QueryFault.Reason.LOGIN, QueryFault::reason);
@@ -399,7 +413,7 @@ final class ObserverTest {
     @Test
     void unresponsiveConnectedServerFailsAsALostConnection() {
         assertThat(observeWithoutPingReplies(new ClusterQuery.Reply.TimedOut()))
-                .hasMessageContaining("not even the connected one")
+                .hasMessageContaining("$SYS.REQ.>")
                 .returns(QueryFault.Reason.LOST, QueryFault::reason);
     }
 

@@ -1,10 +1,9 @@
 package io.stretchc.cluster.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.stretchc.Topologies;
+import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -28,13 +27,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each invariant holds in a healthy cluster, and is violated by the defect that it describes. */
 final class HealthChecksTest {
+    private static final String FOO = "stream APP/foo";
     private static final String NEEDS_4 = ",\"metadata\":{\"_nats.req.level\":\"4\"}";
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
 
     private static List<Finding> evaluate(World world) {
         return evaluate(world, null, null);
@@ -46,11 +50,26 @@ final class HealthChecksTest {
                 new CheckContext(World.TOPOLOGY, world.snapshot(), previous, baseline, ConfigComparison.UNKNOWN));
     }
 
-    private static List<String> describe(List<Finding> findings, Verdict verdict) {
+    /** Returns the invariant and the subject of each finding with the verdict. */
+    private static List<String> subjects(List<Finding> findings, Verdict verdict) {
         return findings.stream()
                 .filter(f -> f.verdict() == verdict)
-                .map(f -> f.invariant() + " " + f.subject() + ": " + f.evidence())
+                .map(f -> f.invariant() + " " + f.subject())
                 .toList();
+    }
+
+    /** Asserts that the subject violates the invariant, and that the evidence names the values in this order. */
+    private void assertViolated(List<Finding> findings, Invariant invariant, String subject, String... values) {
+        List<String> evidence = findings.stream()
+                .filter(f -> f.verdict() == Verdict.BROKEN
+                        && f.invariant() == invariant
+                        && f.subject().equals(subject))
+                .map(Finding::evidence)
+                .toList();
+        assertThat(evidence)
+                .as("%s of %s in %s", invariant, subject, findings)
+                .anySatisfy(text -> assertThat(text).containsSubsequence(values));
+        evidence.forEach(text -> wording.expect(invariant + " " + subject + ": " + text));
     }
 
     private static List<Invariant> invariants(List<Finding> findings, Verdict verdict) {
@@ -61,14 +80,14 @@ final class HealthChecksTest {
     }
 
     private static List<String> violations(World world) {
-        return describe(evaluate(world), Verdict.BROKEN);
+        return subjects(evaluate(world), Verdict.BROKEN);
     }
 
     @Test
     void healthyClusterSatisfiesAllInvariantsExceptTheUnknownConfiguration() {
         List<Finding> findings = evaluate(World.healthy(), null, World.healthy().snapshot());
 
-        assertThat(describe(findings, Verdict.BROKEN)).isEmpty();
+        assertThat(subjects(findings, Verdict.BROKEN)).isEmpty();
         assertThat(findings.stream().filter(f -> f.verdict() == Verdict.UNKNOWN))
                 .extracting(Finding::invariant)
                 .containsExactly(Invariant.IV108);
@@ -153,33 +172,31 @@ final class HealthChecksTest {
             w.stream("foo").refused = "stream is offline: unsupported";
         });
 
-        assertThat(violations(world))
-                .contains("IV212 stream APP/foo: Servers have the stream but do not serve it: `stream is offline:"
-                        + " unsupported`. Its copies are in their stores.");
+        assertViolated(evaluate(world), Invariant.IV212, FOO, "stream is offline: unsupported");
     }
 
     @Test
     void streamThatNeedsANewerApiLevelIsReportedWithItsOldServers() {
-        assertThat(violations(healthyExcept(w -> {
-                    w.stream("foo").more = NEEDS_4;
-                    w.server("us_1").version = "2.14.0";
-                })))
-                .contains("IV212 stream APP/foo: The stream needs nats-server 2.14.0 or later (API level 4), which"
-                        + " `emea_1`, `us_2` do not run: the copy there is kept, but not served.");
+        World world = healthyExcept(w -> {
+            w.stream("foo").more = NEEDS_4;
+            w.server("us_1").version = "2.14.0";
+        });
+
+        assertViolated(evaluate(world), Invariant.IV212, FOO, "2.14.0", "`emea_1`, `us_2`");
     }
 
     @Test
     void disconnectedOrLaggingOriginIsAViolation() {
-        assertThat(violations(healthyExcept(w -> w.stream("foo")
-                        .origins
-                        .addAll(List.of(
-                                new StreamState.Origin("a", 4, Duration.ofSeconds(40), "no such stream"),
-                                new StreamState.Origin("b", 2000, Duration.ofSeconds(1), null),
-                                new StreamState.Origin("c", 20, Duration.ofSeconds(1), null))))))
-                .containsExactly(
-                        "IV211 stream APP/foo: The stream `b` has 2000 messages that were not copied yet.",
-                        "IV211 stream APP/foo: The stream copies from `a`, but its leader has not heard of it for 40"
-                                + " s. Its answer was: `no such stream`.");
+        List<Finding> findings = evaluate(healthyExcept(w -> w.stream("foo")
+                .origins
+                .addAll(List.of(
+                        new StreamState.Origin("a", 4, Duration.ofSeconds(40), "no such stream"),
+                        new StreamState.Origin("b", 2000, Duration.ofSeconds(1), null),
+                        new StreamState.Origin("c", 20, Duration.ofSeconds(1), null)))));
+
+        assertThat(invariants(findings, Verdict.BROKEN)).containsExactly(Invariant.IV211, Invariant.IV211);
+        assertViolated(findings, Invariant.IV211, FOO, "`b`", "2000");
+        assertThat(findings).anySatisfy(f -> assertThat(f.evidence()).contains("`a`", "40", "no such stream"));
     }
 
     @Test
@@ -196,43 +213,50 @@ final class HealthChecksTest {
 
     private static Stream<Arguments> impendingFailures() {
         return Stream.of(
-                Arguments.of(ProblemKind.STORAGE_LOW, "IV401", "`us_1` 86 %", defect(w -> {
+                Arguments.of(ProblemKind.STORAGE_LOW, Invariant.IV401, List.of("`us_1`", "86"), defect(w -> {
                     w.server("us_1").storage = 86;
                     w.server("us_1").limit = 100;
                 })),
-                Arguments.of(ProblemKind.STORAGE_FULL, "IV401", "100 %", defect(w -> w.server("us_1").storage = 100)),
                 Arguments.of(
                         ProblemKind.STORAGE_FULL,
-                        "IV401",
-                        "`max_memory_store`: `us_1` 100 %",
+                        Invariant.IV401,
+                        List.of("`us_1`", "100"),
+                        defect(w -> w.server("us_1").storage = 100)),
+                Arguments.of(
+                        ProblemKind.STORAGE_FULL,
+                        Invariant.IV401,
+                        List.of("`max_memory_store`", "`us_1`", "100"),
                         defect(w -> w.server("us_1").memory = 100)),
-                Arguments.of(ProblemKind.ROUTE_MISSING, "IV402", "`emea_1 - us_1` (sites `us`, `emea`)", defect(w -> {
-                    w.server("emea_1").links = links(null, "us_2");
-                    w.server("us_1").links = links(null, "us_2");
-                    w.server("us_2").links = links(null);
-                })),
+                Arguments.of(
+                        ProblemKind.ROUTE_MISSING,
+                        Invariant.IV402,
+                        List.of("`emea_1 - us_1`", "`us`, `emea`"),
+                        defect(w -> {
+                            w.server("emea_1").links = links(null, "us_2");
+                            w.server("us_1").links = links(null, "us_2");
+                            w.server("us_2").links = links(null);
+                        })),
                 Arguments.of(
                         ProblemKind.CERTIFICATE_EXPIRY_CRITICAL,
-                        "IV403",
-                        "within 7 days",
+                        Invariant.IV403,
+                        List.of("2026-01-03", "`us_1`"),
                         defect(w -> w.server("us_1").links = links("2026-01-03T00:00:00Z"))),
                 Arguments.of(
                         ProblemKind.LIMIT_NEAR,
-                        "IV405",
-                        "5 of `max_msgs` 5",
+                        Invariant.IV405,
+                        List.of("`max_msgs`", "5"),
                         defect(w -> w.stream("foo").more = ",\"discard\":\"new\",\"max_msgs\":5")),
                 Arguments.of(
                         ProblemKind.BEYOND_THRESHOLD,
-                        "IV407",
-                        "There are 5 messages, and `io.nats.monitor.msgs-critical` is 7",
+                        Invariant.IV407,
+                        List.of("5", "`io.nats.monitor.msgs-critical`", "7"),
                         defect(w -> w.stream("foo").more = ",\"metadata\":{\"io.nats.monitor.msgs-critical\":\"7\"}")),
-                Arguments.of(
-                        ProblemKind.CONSUMER_OVERTAKEN, "IV406", "removed messages 3 to 8 before `dur`", defect(w -> {
-                            w.stream("foo").delivered = 2;
-                            w.stream("foo").ackFloor = 2;
-                            w.stream("foo").first = 9;
-                            w.stream("foo").messages.replaceAll((s, n) -> 12L);
-                        })));
+                Arguments.of(ProblemKind.CONSUMER_OVERTAKEN, Invariant.IV406, List.of("3", "8", "`dur`"), defect(w -> {
+                    w.stream("foo").delivered = 2;
+                    w.stream("foo").ackFloor = 2;
+                    w.stream("foo").first = 9;
+                    w.stream("foo").messages.replaceAll((s, n) -> 12L);
+                })));
     }
 
     private static Consumer<World> defect(Consumer<World> defect) {
@@ -244,18 +268,25 @@ final class HealthChecksTest {
                 "2026-01-01T00:00:00Z", List.of(routes), List.of(), null, certificate, 0, List.of());
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "impending failure {index}: {0}")
     @MethodSource("impendingFailures")
     void impendingFailureIsReportedByVerifyAndStatusWithARemedy(
-            ProblemKind reason, String code, String text, Consumer<World> defect) {
+            ProblemKind kind, Invariant invariant, List<String> values, Consumer<World> defect) {
         World world = World.healthy();
         defect.accept(world);
         ClusterStatus status = world.status();
 
-        assertThat(violations(world)).singleElement(STRING).startsWith(code).contains(text);
+        assertThat(evaluate(world))
+                .filteredOn(f -> f.verdict() == Verdict.BROKEN)
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.invariant()).isEqualTo(invariant);
+                    assertThat(finding.evidence()).contains(values);
+                    wording.expect(finding.evidence());
+                });
         assertThat(Stream.concat(status.streamProblems().stream(), status.clusterProblems().stream())
                         .map(Problem::kind))
-                .containsExactly(reason);
+                .containsExactly(kind);
         // Both commands give the remedy; neither just refers to the other.
         assertThat(status.nextSteps()).extracting(NextStep::command).containsOnlyNulls();
         assertThat(HealthChecks.needsPlan(World.TOPOLOGY, world.snapshot())).isFalse();
@@ -276,10 +307,11 @@ final class HealthChecksTest {
 
         assertThat(violations(world)).isEmpty();
         assertThat(world.status().clusterProblems())
-                .extracting(Problem::kind, Problem::text)
-                .containsExactly(tuple(
-                        ProblemKind.CERTIFICATE_EXPIRY_WARNING,
-                        "Certificates end within 30 days, the first on 2026-01-20, on `us_1`."));
+                .singleElement()
+                .returns(ProblemKind.CERTIFICATE_EXPIRY_WARNING, Problem::kind)
+                .returns(List.of(new ServerName("us_1")), Problem::servers)
+                .satisfies(problem -> assertThat(problem.text()).contains("2026-01-20"));
+        wording.expect(world.status().clusterProblems().get(0).text());
     }
 
     @Test
@@ -292,13 +324,17 @@ final class HealthChecksTest {
                         "2026-01-01T00:00:00Z", names(linked.backbone()), List.of(), List.of("x"), null, 0, List.of()));
         ClusterSnapshot snapshot = world.snapshot();
 
-        assertThat(describe(
-                        HealthChecks.evaluateInvariants(
-                                new CheckContext(linked, snapshot, null, null, ConfigComparison.UNKNOWN)),
-                        Verdict.BROKEN))
-                .filteredOn(t -> t.startsWith("IV404"))
+        List<Finding> findings = HealthChecks.evaluateInvariants(
+                new CheckContext(linked, snapshot, null, null, ConfigComparison.UNKNOWN));
+
+        assertThat(findings)
+                .filteredOn(f -> f.invariant() == Invariant.IV404 && f.verdict() == Verdict.BROKEN)
                 .hasSize(linked.leafClusters().size())
-                .allMatch(t -> t.contains("These servers of the leaf cluster"));
+                .allSatisfy(f -> wording.expect(f.subject() + ": " + f.evidence()));
+        linked.leafClusters()
+                .forEach(leaf -> assertThat(findings)
+                        .filteredOn(f -> f.invariant() == Invariant.IV404)
+                        .anyMatch(f -> f.evidence().contains(leaf.name())));
     }
 
     private static List<String> names(ClusterModel cluster) {
@@ -314,10 +350,10 @@ final class HealthChecksTest {
         world.stream("foo").delivered = 2;
         world.stream("foo").ackFloor = 2;
 
-        assertThat(describe(evaluate(world, null, null), Verdict.BROKEN)).isEmpty();
-        assertThat(describe(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
-                .singleElement(STRING)
-                .startsWith("IV211 stream APP/copy: The stream ends at 5, but `foo`, which it mirrors, ends at 2.");
+        assertThat(subjects(evaluate(world, null, null), Verdict.BROKEN)).isEmpty();
+        List<Finding> idle = evaluate(world, world.snapshot(), null);
+        assertThat(invariants(idle, Verdict.BROKEN)).containsExactly(Invariant.IV211);
+        assertViolated(idle, Invariant.IV211, "stream APP/copy", "5", "`foo`", "2");
     }
 
     @Test
@@ -329,12 +365,18 @@ final class HealthChecksTest {
         ClusterSnapshot before = world.snapshot();
         world.stream("foo").messages.putAll(Map.of("emea_1", 9L, "us_2", 9L));
 
-        assertThat(describe(evaluate(world, null, before), Verdict.BROKEN))
-                .singleElement(STRING)
-                .contains("It was behind in the earlier snapshot, too");
+        assertOnlyProblemSince(before, world, ProblemKind.REPLICA_STUCK);
         world.stream("foo").messages.put("us_1", 4L);
-        assertThat(describe(evaluate(world, null, before), Verdict.BROKEN))
-                .containsExactly("IV203 stream APP/foo: `us_1` is 4000 behind.");
+        assertOnlyProblemSince(before, world, ProblemKind.CATCHING_UP);
+    }
+
+    private void assertOnlyProblemSince(ClusterSnapshot baseline, World world, ProblemKind kind) {
+        var context = new CheckContext(World.TOPOLOGY, world.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
+        List<Finding> findings = HealthChecks.evaluateInvariants(context);
+
+        assertThat(HealthChecks.findProblems(context)).extracting(Problem::kind).containsExactly(kind);
+        assertThat(invariants(findings, Verdict.BROKEN)).containsExactly(Invariant.IV203);
+        assertViolated(findings, Invariant.IV203, FOO, "`us_1`", "4000");
     }
 
     private static World healthyExcept(Consumer<World> defect) {
@@ -345,62 +387,77 @@ final class HealthChecksTest {
 
     @Test
     void aReplicaThatKeepsUpMayLackTheLastMessages() {
-        assertThat(violations(healthyExcept(w -> {
-                    w.stream("foo").behind.add("us_1");
-                    w.stream("foo").lag = 3;
-                })))
-                .containsExactly("IV203 stream APP/foo: `us_1` is 3 behind.");
+        List<Finding> findings = evaluate(healthyExcept(w -> {
+            w.stream("foo").behind.add("us_1");
+            w.stream("foo").lag = 3;
+        }));
+
+        assertThat(invariants(findings, Verdict.BROKEN)).containsExactly(Invariant.IV203);
+        assertViolated(findings, Invariant.IV203, FOO, "`us_1`", "3");
+
         assertThat(violations(healthyExcept(w -> w.stream("foo").following.add("us_1"))))
                 .isEmpty();
     }
 
     @Test
-    void findingMessagesContainServerNamesAndNumbers() {
-        assertThat(violations(World.healthy().killed("us_1")))
-                .containsExactly(
-                        "IV103 meta group: 5 of 6 members answer, 4 are needed; these do not answer: `us_1`.",
-                        "IV106 servers: These servers did not answer: `us_1`.",
-                        "IV203 stream APP/foo: `us_1` does not answer; 2 of 3 replicas are left, 0 more may fail.");
-        assertThat(violations(healthyExcept(w -> w.stream("foo").leader = "us_1")))
-                .containsExactly("IV208 stream APP/foo: `us_1` leads the stream, but its leader belongs in `emea`.");
-        assertThat(violations(healthyExcept(w -> w.server("us_3").tags = List.of("dc:1", "unique:us_3"))))
-                .containsExactly("IV109 server us_3: The server `us_3` runs without the tags `ha:2`.");
-        assertThat(violations(healthyExcept(w -> w.server("us_3").jetstream = JetStream.DISABLED)))
-                .contains(
-                        "IV106 servers: These servers switched their JetStream off themselves, as with a full disk, and"
-                                + " their stores have their data: `us_3`.");
-        assertThat(violations(healthyExcept(w -> {
-                    w.withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
-                    w.server("us_3").jetstream = JetStream.DISABLED;
-                })))
-                .contains("IV106 servers: JetStream is off, as after a removal from the meta group, on `us_3`.");
+    void unreachableServerIsNamedByEachInvariantThatItViolates() {
+        List<Finding> findings = evaluate(World.healthy().killed("us_1"));
+
+        assertThat(invariants(findings, Verdict.BROKEN))
+                .containsExactly(Invariant.IV103, Invariant.IV106, Invariant.IV203);
+        assertViolated(findings, Invariant.IV103, FindingCollector.META_GROUP, "`us_1`");
+        assertViolated(findings, Invariant.IV106, FindingCollector.SERVERS, "`us_1`");
+        assertViolated(findings, Invariant.IV203, FOO, "`us_1`");
+    }
+
+    @Test
+    void misplacedLeaderIsNamedWithItsPreferredSite() {
+        List<Finding> findings = evaluate(healthyExcept(w -> w.stream("foo").leader = "us_1"));
+
+        assertThat(invariants(findings, Verdict.BROKEN)).containsExactly(Invariant.IV208);
+        assertViolated(findings, Invariant.IV208, FOO, "`us_1`", "`emea`");
+    }
+
+    @Test
+    void missingTagIsNamedWithItsServer() {
+        List<Finding> findings = evaluate(healthyExcept(w -> w.server("us_3").tags = List.of("dc:1", "unique:us_3")));
+
+        assertThat(invariants(findings, Verdict.BROKEN)).containsExactly(Invariant.IV109);
+        assertViolated(findings, Invariant.IV109, "server us_3", "`ha:2`");
+    }
+
+    @Test
+    void disabledJetStreamIsExplainedDifferentlyForAMemberAndARemovedServer() {
+        World member = healthyExcept(w -> w.server("us_3").jetstream = JetStream.DISABLED);
+        World removed = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        removed.server("us_3").jetstream = JetStream.DISABLED;
+
+        assertViolated(evaluate(member), Invariant.IV106, FindingCollector.SERVERS, "`us_3`");
+        assertViolated(evaluate(removed), Invariant.IV106, FindingCollector.SERVERS, "`us_3`");
+        assertThat(evaluate(member))
+                .filteredOn(f -> f.invariant() == Invariant.IV106)
+                .doesNotContainAnyElementsOf(evaluate(removed));
     }
 
     @Test
     void consumerWithoutReachableReplicaIsAViolation() {
         World world = healthyExcept(w -> w.stream("foo").unseen.add("c1")).killed("us_1");
 
-        assertThat(violations(world))
-                .contains("IV210 stream APP/foo: The consumer `c1` delivers nothing, and keeps its position: too few"
-                        + " copies answer; others can be on `us_1`.");
+        assertViolated(evaluate(world), Invariant.IV210, FOO, "`c1`", "`us_1`");
     }
 
     @Test
     void declaredServerRemovedFromTheMetaGroupIsAStaleStreamMember() {
         World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
 
-        assertThat(violations(world))
-                .contains(
-                        "IV102 meta group: The meta group does not count `us_1`, so no stream is placed there. `stretchc plan`"
-                                + " takes back what a recovery removed.",
-                        "IV105 stream APP/foo: The stream counts former members: `us_1`.");
+        assertViolated(evaluate(world), Invariant.IV102, FindingCollector.META_GROUP, "`us_1`", "stretchc plan");
+        assertViolated(evaluate(world), Invariant.IV105, FOO, "`us_1`");
     }
 
     @Test
     void sharedUniqueTagIsAViolationUnlessThePlacementNamesIt() {
         World world = healthyExcept(w -> w.server("us_1").tags = List.of("ha:1", "unique:us_2"));
-        assertThat(violations(world))
-                .contains("IV206 stream APP/foo: The tag `unique:us_2` is shared by `us_1`, `us_2`.");
+        assertViolated(evaluate(world), Invariant.IV206, FOO, "`unique:us_2`", "`us_1`, `us_2`");
 
         world.stream("foo").placement = List.of("unique:us_2");
         assertThat(invariants(evaluate(world), Verdict.BROKEN)).doesNotContain(Invariant.IV206);
@@ -410,15 +467,14 @@ final class HealthChecksTest {
     void differingReplicasAreAViolationOnlyIfTheStreamIsIdle() {
         World world = healthyExcept(w -> w.stream("foo").messages.put("us_1", 3L));
 
-        assertThat(describe(evaluate(world), Verdict.BROKEN)).isEmpty();
-        assertThat(describe(evaluate(world), Verdict.UNKNOWN)).anyMatch(u -> u.startsWith("IV209 stream APP/foo"));
-        assertThat(describe(evaluate(world, World.healthy().snapshot(), null), Verdict.BROKEN))
+        assertThat(subjects(evaluate(world), Verdict.BROKEN)).isEmpty();
+        assertThat(subjects(evaluate(world), Verdict.UNKNOWN)).contains("IV209 " + FOO);
+        assertThat(subjects(evaluate(world, World.healthy().snapshot(), null), Verdict.BROKEN))
                 .as("they moved")
                 .isEmpty();
-        assertThat(describe(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
-                .containsExactly(
-                        "IV209 stream APP/foo: The current replicas differ although none of them changes: `emea_1` has"
-                                + " 5 messages, 1 to 5; `us_1` has 3 messages, 1 to 3; `us_2` has 5 messages, 1 to 5.");
+        List<Finding> idle = evaluate(world, world.snapshot(), null);
+        assertThat(invariants(idle, Verdict.BROKEN)).containsExactly(Invariant.IV209);
+        assertViolated(idle, Invariant.IV209, FOO, "`emea_1`", "5", "`us_1`", "3", "`us_2`", "5");
     }
 
     @Test
@@ -451,10 +507,8 @@ final class HealthChecksTest {
             w.stream("foo").behind.add("emea_1");
         });
 
-        assertThat(describe(evaluate(world, null, null), Verdict.BROKEN))
-                .contains("IV209 stream APP/foo: `us_1` leads the stream with 0 messages up to sequence 0, but `emea_1`"
-                        + " has 5 messages up to sequence 5. This does not pass by itself: the leader never takes"
-                        + " messages from a follower.");
+        assertViolated(evaluate(world), Invariant.IV209, FOO, "`us_1`", "0", "`emea_1`", "5");
+        assertThat(world.status().streamProblems()).extracting(Problem::kind).contains(ProblemKind.LEADER_BEHIND);
     }
 
     @Test
@@ -466,12 +520,13 @@ final class HealthChecksTest {
             w.stream("foo").ackFloor = 1;
         });
 
-        assertThat(describe(evaluate(world, null, baseline), Verdict.BROKEN))
-                .containsExactly(
-                        "IV301 stream APP/bar: The stream existed before, and no server reports it now.",
-                        "IV302 stream APP/foo: The stream ends at 2, but ended at 5 before: acknowledged messages may"
-                                + " be lost.",
-                        "IV303 consumer APP/foo/dur: The ack floor of `dur` is 1, but was 3 before.");
+        List<Finding> findings = evaluate(world, null, baseline);
+
+        assertThat(subjects(findings, Verdict.BROKEN))
+                .containsExactly("IV301 stream APP/bar", "IV302 " + FOO, "IV303 consumer APP/foo/dur");
+        findings.stream().filter(f -> f.invariant() == Invariant.IV301).forEach(f -> wording.expect(f.evidence()));
+        assertViolated(findings, Invariant.IV302, FOO, "2", "5");
+        assertViolated(findings, Invariant.IV303, "consumer APP/foo/dur", "1", "3");
     }
 
     @Test
@@ -481,8 +536,7 @@ final class HealthChecksTest {
         assertThat(invariants(evaluate(World.healthy().killed("us_1", "us_2", "us_3"), null, baseline), Verdict.BROKEN))
                 .noneMatch(Invariant::needsBaseline);
         World gone = healthyExcept(w -> w.stream("foo").messages.clear());
-        assertThat(describe(evaluate(gone, null, baseline), Verdict.BROKEN))
-                .contains("IV302 stream APP/foo: The stream held messages up to 5, but no copy is left.");
+        assertViolated(evaluate(gone, null, baseline), Invariant.IV302, FOO, "5");
     }
 
     @Test
@@ -504,11 +558,19 @@ final class HealthChecksTest {
                 null,
                 new ConfigComparison(digests, Map.of(), /* coversAllSettings= */ false)));
 
-        assertThat(describe(findings, Verdict.BROKEN))
-                .contains("IV108 server us_1: The server runs the configuration sha256:111111111111, but the compiled"
-                        + " one is sha256:222222222222 (`servers/us_1.conf`).");
-        assertThat(describe(findings, Verdict.UNKNOWN))
-                .containsExactly("IV108 servers: `us_2` has not told its settings.");
+        assertViolated(
+                findings,
+                Invariant.IV108,
+                "server us_1",
+                "sha256:111111111111",
+                "sha256:222222222222",
+                "`servers/us_1.conf`");
+        assertThat(findings)
+                .filteredOn(f -> f.verdict() == Verdict.UNKNOWN)
+                .singleElement()
+                .returns(Invariant.IV108, Finding::invariant)
+                .returns(FindingCollector.SERVERS, Finding::subject)
+                .satisfies(f -> assertThat(f.evidence()).contains("`us_2`"));
     }
 
     /** Without digests, the settings are compared: those that servers report, or all of their files. */
@@ -522,9 +584,13 @@ final class HealthChecksTest {
         var other = new ConfigComparison(new TreeMap<>(), differences, /* coversAllSettings= */ true);
 
         assertThat(evaluate(world, same)).noneMatch(f -> f.verdict() != Verdict.HOLDS);
-        assertThat(describe(evaluate(world, other), Verdict.BROKEN))
-                .containsExactly("IV108 server us_1: These settings differ from the compiled configuration"
-                        + " `servers/us_1.conf`: `max_payload`, `cluster.pool_size`.");
+        assertThat(invariants(evaluate(world, other), Verdict.BROKEN)).containsExactly(Invariant.IV108);
+        assertViolated(
+                evaluate(world, other),
+                Invariant.IV108,
+                "server us_1",
+                "`servers/us_1.conf`",
+                "`max_payload`, `cluster.pool_size`");
     }
 
     private static List<Finding> evaluate(World world, ConfigComparison running) {
@@ -537,10 +603,9 @@ final class HealthChecksTest {
         World.TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).jetstream = JetStream.UNKNOWN);
         world.stream("foo").account = "OTHER";
 
-        assertThat(describe(evaluate(world), Verdict.UNKNOWN))
+        assertThat(subjects(evaluate(world), Verdict.UNKNOWN))
                 .anyMatch(u -> u.startsWith("IV102"))
-                .anyMatch(u -> u.startsWith("IV106 servers: "))
-                .anyMatch(u -> u.startsWith("IV201 stream APP/foo"));
+                .contains("IV106 " + FindingCollector.SERVERS, "IV201 " + FOO);
     }
 
     @Test

@@ -19,4 +19,11 @@ final class RemedyTest {
         assertThat(REMEDY.renderWithoutArguments())
                 .isEqualTo("`stretchc plan`, `stretchc status`, `stretchc explain IV204`");
     }
+
+    @Test
+    void namesAndLiteralTextHaveNoPlaceholders() {
+        assertThat(new Remedy("nats stream info TOPOLOGY_EVENTS").render("t.yaml"))
+                .isEqualTo("nats stream info TOPOLOGY_EVENTS");
+        assertThat(Remedy.literal("nats stream info TOPOLOGY").render("t.yaml")).isEqualTo("nats stream info TOPOLOGY");
+    }
 }

@@ -67,13 +67,15 @@ class ReplacementResolverTest {
 
     @Test
     void gapsAboutReplacedServersAreNotWarnings() {
-        World world = replaced().gap("server us_1", "did not answer").gap("server us_1.2", "did not answer");
+        World world = replaced().gap("server us_1", "GAP_REASON").gap("server us_1.2", "GAP_REASON");
         var topology = ReplacementResolver.of(World.TOPOLOGY, world.snapshot()).topology();
 
         assertThat(StatusReader.read(topology, world.snapshot(), null, "stretch.yaml", List.of())
                         .warnings())
-                .filteredOn(w -> w.startsWith("Not seen"))
-                .containsExactly("Not seen: server us_1.2: did not answer");
+                .filteredOn(w -> w.contains("GAP_REASON"))
+                .singleElement()
+                .asString()
+                .contains("us_1.2");
     }
 
     @Test

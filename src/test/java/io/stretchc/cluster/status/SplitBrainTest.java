@@ -4,12 +4,17 @@ import static io.stretchc.cluster.status.TwoSites.running;
 import static io.stretchc.cluster.status.TwoSites.survey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SplitBrainTest {
     private static final NextStep REPAIR = NextStep.manual("Repair the link.");
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
 
     @Test
     void aPartitionWithStaleLeadersIsNoSplitBrain() {
@@ -34,12 +39,15 @@ class SplitBrainTest {
             ClusterStatus status = status(survey);
 
             assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
-            assertThat(status.headline()).contains("1 stream accepts writes on both sides (`APP/ORDERS`)");
+            assertThat(survey.splitBrain().orElseThrow().streams()).containsExactly("APP/ORDERS");
+            assertThat(status.headline()).contains("`APP/ORDERS`");
+            wording.expect(status.headline());
+            wording.expect(status.nextSteps().get(0).text());
             assertThat(status.meta().leader()).isEqualTo(new ServerName("b1"));
             assertThat(status.nextSteps())
                     .singleElement()
                     .satisfies(step -> assertThat(step.text())
-                            .contains("Do not repair the link yet", "First stop `a1` (host `ha1`, store `/data/a1`)")
+                            .contains("`a1`", "`ha1`", "`/data/a1`")
                             .doesNotContain("b1"));
         }
     }
@@ -86,7 +94,9 @@ class SplitBrainTest {
                 running("a1", "a2").rescued(2).ledBy("a1"),
                 running("b1", "b2").rescued(2).ledBy("b1"));
 
-        assertThat(survey.splitBrain().orElseThrow().advice()).contains("Choose the side to keep");
+        SplitBrain split = survey.splitBrain().orElseThrow();
+        assertThat(split.sides()).extracting(SplitBrain.Side::lost).containsExactly(false, false);
+        wording.expect(split.advice());
     }
 
     @Test
@@ -94,7 +104,10 @@ class SplitBrainTest {
         var unqueried = List.of(new Survey.Unqueried(new ServerName("a1"), "TLS fails."));
         var survey = new Survey(TwoSites.TOPOLOGY, survey(running("b1", "b2")).partitions(), unqueried);
 
-        assertThat(status(survey).nextSteps().get(0).text()).contains("Split-brain cannot be ruled out", "TLS fails.");
+        String caveat = survey.describeUnqueried().orElseThrow();
+        assertThat(caveat).contains("`a1`", "TLS fails.");
+        assertThat(status(survey).nextSteps()).startsWith(NextStep.manual(caveat), REPAIR);
+        wording.expect(caveat);
     }
 
     private static ClusterStatus status(Survey survey) {

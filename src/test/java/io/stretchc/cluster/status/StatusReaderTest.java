@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stretchc.Topologies;
+import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -15,10 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The state, problems and next steps that {@code status} derives from a snapshot. */
 final class StatusReaderTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
+
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
 
     private static List<String> commands(ClusterStatus status) {
         return status.nextSteps().stream()
@@ -36,14 +41,47 @@ final class StatusReaderTest {
         return status.streamProblems().stream().map(Problem::kind).toList();
     }
 
+    private static List<ServerName> names(String... names) {
+        return Stream.of(names).map(ServerName::new).toList();
+    }
+
+    private static List<ServerName> serversWith(ClusterStatus status, ProblemKind kind) {
+        return Problem.affectedServers(
+                kind.isClusterScoped() ? status.clusterProblems() : status.streamProblems(), kind);
+    }
+
+    private static NextStep remedyOf(Invariant invariant) {
+        Remedy remedy = invariant.suggestedRemedy();
+        return NextStep.manual(remedy.render("stretch.yaml"), remedy);
+    }
+
+    private static void assertMetaMembers(ClusterStatus status, int live, int size, int quorum) {
+        assertThat(status.meta())
+                .returns(live, MetaStatus::liveMembers)
+                .returns(size, MetaStatus::size)
+                .returns(quorum, MetaStatus::quorum);
+    }
+
+    private void assertFirstStepIsManual(ClusterStatus status, String... values) {
+        NextStep first = status.nextSteps().get(0);
+        assertThat(first.kind()).isEqualTo(NextStep.Kind.MANUAL);
+        assertThat(first.text()).contains(values);
+        wording.expect(first.text());
+    }
+
+    private void expectWordingOfStreamProblems(ClusterStatus status) {
+        status.streamProblems()
+                .forEach(problem ->
+                        wording.expect(problem.stream() + ": " + problem.kind().title() + ": " + problem.text()));
+    }
+
     @Test
     void healthyClusterHasNoProblemsOrWarnings() {
         ClusterStatus status = World.healthy().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(status.headline())
-                .isEqualTo("healthy: 6 of 6 servers answer, `emea_1` leads the meta group of 6, the only stream is"
-                        + " intact");
+        assertThat(status.meta().leader()).isEqualTo(new ServerName("emea_1"));
+        wording.expect(status.headline());
         assertThat(status.meta().quorum()).isEqualTo(4);
         assertThat(status.meta().faultTolerance()).isEqualTo(2);
         assertThat(status.streamProblems()).isEmpty();
@@ -87,7 +125,8 @@ final class StatusReaderTest {
         assertThat(status.nextSteps())
                 .singleElement()
                 .satisfies(n -> assertThat(n.text())
-                        .contains("`us_1` on the host `10.1.0.1`, which has run since 2026-01-01T00:00:00Z"));
+                        .contains("`us_1`", "`10.1.0.1`", "2026-01-01T00:00:00Z")
+                        .doesNotContain("10.2.0.1"));
         assertThat(status.nextSteps()).extracting(NextStep::kind).containsExactly(NextStep.Kind.CHECK_AGAIN);
         assertThat(commands(status)).containsExactly("stretchc status stretch.yaml");
     }
@@ -97,14 +136,14 @@ final class StatusReaderTest {
         World world = World.healthy();
         world.stream("foo").unseen.addAll(List.of("c1", "c2"));
 
-        assertThat(world.killed("us_1").status().streamProblems())
+        ClusterStatus status = world.killed("us_1").status();
+
+        assertThat(status.streamProblems())
                 .filteredOn(t -> t.kind() == ProblemKind.CONSUMER_UNAVAILABLE)
                 .singleElement()
                 .returns(List.of(new ServerName("us_1")), Problem::servers)
-                .returns(
-                        "The consumers `c1`, `c2` deliver nothing, and keep their position: too few copies answer;"
-                                + " others can be on `us_1`.",
-                        Problem::text);
+                .satisfies(t -> assertThat(t.text()).contains("`c1`", "`c2`"));
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -112,11 +151,13 @@ final class StatusReaderTest {
         World world = World.healthy();
         world.stream("foo").consumerLed = false;
 
-        assertThat(world.status().streamProblems())
+        ClusterStatus status = world.status();
+
+        assertThat(status.streamProblems())
                 .filteredOn(t -> t.kind() == ProblemKind.CONSUMER_UNAVAILABLE)
                 .singleElement()
-                .satisfies(t ->
-                        assertThat(t.text()).startsWith("No server leads the consumer `dur`, so it delivers nothing"));
+                .satisfies(t -> assertThat(t.text()).contains("`dur`"));
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -128,17 +169,13 @@ final class StatusReaderTest {
 
         ClusterStatus status = world.status();
 
-        assertThat(status.headline())
-                .startsWith("degraded: ")
-                .contains("1 stream is led by a copy that lacks messages which another copy has");
+        assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
         assertThat(status.streamProblems())
-                .extracting(Problem::kind, Problem::text)
-                .startsWith(tuple(
-                        ProblemKind.LEADER_BEHIND,
-                        "`us_1` leads the stream with 0 messages up to sequence 0, but `emea_1` has 5 messages up to"
-                                + " sequence 5. This does not pass by itself: the leader never takes messages from a"
-                                + " follower."));
-        assertThat(status.nextSteps().get(0).text()).startsWith("Only `emea_1` has all messages of `foo`. Do not stop");
+                .extracting(Problem::kind, Problem::servers)
+                .startsWith(tuple(ProblemKind.LEADER_BEHIND, names("us_1", "emea_1")));
+        wording.expect(status.headline());
+        expectWordingOfStreamProblems(status);
+        assertFirstStepIsManual(status, "`emea_1`", "`foo`");
     }
 
     @Test
@@ -149,10 +186,9 @@ final class StatusReaderTest {
                 .empty("us_1", "us_2")
                 .status();
 
-        assertThat(status.headline())
-                .contains("the meta group has no leader: `us_1`, `us_2` came back empty, and such votes count only when"
-                        + " all 6 members vote")
-                .doesNotContain("20 s");
+        assertThat(status.meta().leader()).isNull();
+        assertThat(status.headline()).contains("`us_1`, `us_2`").doesNotContain("20");
+        wording.expect(status.headline());
     }
 
     @Test
@@ -164,7 +200,7 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(streamProblemKinds(status)).contains(ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE);
-        assertThat(status.nextSteps().get(0).text()).startsWith("Copy the store of `emea_1` before you start it");
+        assertFirstStepIsManual(status, "`emea_1`", "`foo`");
     }
 
     /** Members that restarted empty never heard from the unreachable one; those of a new stream have. */
@@ -188,11 +224,9 @@ final class StatusReaderTest {
 
         ClusterStatus status = StatusReader.read(World.TOPOLOGY, world.snapshot(), before, "stretch.yaml", List.of());
 
-        assertThat(status.streamProblems()).singleElement().satisfies(t -> {
-            assertThat(t.kind()).isEqualTo(ProblemKind.MESSAGES_LOST);
-            assertThat(t.text()).startsWith("The stream ends at 3, but ended at 5 before");
-        });
-        assertThat(status.nextSteps().get(0).text()).contains("Save the store of every server");
+        assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.MESSAGES_LOST);
+        expectWordingOfStreamProblems(status);
+        assertFirstStepIsManual(status, "`foo`");
     }
 
     @Test
@@ -211,7 +245,8 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().killed(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
-        assertThat(status.headline()).isEqualTo("no meta quorum: 3 of 6 members answer, 4 are needed");
+        assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
+        wording.expect(status.headline());
         assertThat(status.sites().get(0).isUnreachable()).isTrue();
     }
 
@@ -220,9 +255,8 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().partitioned(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
-        assertThat(status.headline())
-                .isEqualTo("no meta quorum: 3 of 6 members answer, 4 are needed; 3 more are alive but cut off from"
-                        + " here");
+        assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
+        wording.expect(status.headline());
         assertThat(commands(status)).isEmpty();
         assertThat(status.sites().get(0).isPartitioned()).isTrue();
         assertThat(status.servers()).filteredOn(ServerStatus::isPartitioned).hasSize(3);
@@ -233,10 +267,9 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().killed(US).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
-        assertThat(status.headline())
-                .isEqualTo(
-                        "no meta quorum: 3 of 6 members answer, 4 are needed; `emea_1` still claims to be the leader,"
-                                + " but cannot decide anything");
+        assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
+        assertThat(status.meta().leader()).isEqualTo(new ServerName("emea_1"));
+        wording.expect(status.headline());
     }
 
     @Test
@@ -245,7 +278,9 @@ final class StatusReaderTest {
                 World.healthy().offline("us_1", "us_2", "us_3", "emea_2").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
-        assertThat(status.headline()).contains("`emea_1` claims to be the leader but reaches too few of the 6 members");
+        assertThat(status.meta().isolated()).isTrue();
+        assertThat(status.meta().leader()).isEqualTo(new ServerName("emea_1"));
+        wording.expect(status.headline());
     }
 
     @Test
@@ -253,7 +288,9 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
-        assertThat(status.headline()).contains("the meta group has no leader although 6 of 6 members answer");
+        assertThat(status.meta().leader()).isNull();
+        assertMetaMembers(status, /* live= */ 6, /* size= */ 6, /* quorum= */ 4);
+        wording.expect(status.headline());
     }
 
     @Test
@@ -284,8 +321,8 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().claimedBy("emea_1", "us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
-        assertThat(status.headline())
-                .isEqualTo("split: 2 servers claim to be the leader of the meta group, `emea_1`, `us_1`");
+        assertThat(status.headline()).contains("`emea_1`, `us_1`");
+        wording.expect(status.headline());
     }
 
     @Test
@@ -293,8 +330,8 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().killed(US).rescued(3).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.RESCUED);
-        assertThat(status.headline())
-                .isEqualTo("rescued: streams can be managed for at most 5 more minutes; 3 of 6 members answer");
+        assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 3);
+        wording.expect(status.headline());
     }
 
     @Test
@@ -304,8 +341,11 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(status.state()).isEqualTo(ClusterState.RESTORING);
-        assertThat(status.headline())
-                .isEqualTo("restoring: 3 of 6 servers answer, stopped: 1 of 1 streams, running as arbiter: `emea_4`");
+        assertThat(status.servers())
+                .filteredOn(s -> s.role() == Role.ARBITER)
+                .extracting(ServerStatus::name)
+                .isEqualTo(names("emea_4"));
+        wording.expect(status.headline());
         assertThat(status.meta().liveMembers()).isEqualTo(4);
     }
 
@@ -317,7 +357,8 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(status.headline()).endsWith("; servers by release: 5 on 2.10.27, 1 on 2.10.29");
+        assertThat(status.headline()).contains("2.10.27", "2.10.29");
+        wording.expect(status.headline());
     }
 
     @Test
@@ -352,10 +393,9 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(status.state()).isEqualTo(ClusterState.RESTORING);
-        assertThat(status.headline())
-                .isEqualTo(
-                        "restoring: 6 of 6 servers answer, clients can write to all streams and read them, catching up: 1 of 1 streams");
-        assertThat(status.streamProblems().get(0).text()).isEqualTo("`us_1` is 4000 behind.");
+        wording.expect(status.headline());
+        assertThat(serversWith(status, ProblemKind.CATCHING_UP)).isEqualTo(names("us_1"));
+        expectWordingOfStreamProblems(status);
     }
 
     /** The replica falls further behind with every message, so the cluster is not recovering. */
@@ -368,10 +408,9 @@ final class StatusReaderTest {
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
         assertThat(status.streamProblems().get(0).kind()).isEqualTo(ProblemKind.REPLICA_STORAGE_FULL);
-        assertThat(status.streamProblems().get(0).text())
-                .isEqualTo("`us_1` is 4000 behind. The storage of JetStream is at its limit there, so nothing more is"
-                        + " stored.");
-        assertThat(status.nextSteps()).anyMatch(n -> n.text().contains("make room there, then restart it"));
+        assertThat(serversWith(status, ProblemKind.REPLICA_STORAGE_FULL)).isEqualTo(names("us_1"));
+        assertThat(status.nextSteps()).contains(remedyOf(Invariant.IV401));
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -379,13 +418,11 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().killed("us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
-        assertThat(status.headline())
-                .isEqualTo(
-                        "degraded: 5 of 6 servers answer (not `us_1`), `emea_1` leads the meta group of 6, problems in"
-                                + " 1 of 1 streams");
+        assertThat(serversWith(status, ProblemKind.SERVER_UNREACHABLE)).isEqualTo(names("us_1"));
+        wording.expect(status.headline());
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.REPLICA_UNREACHABLE);
-        assertThat(status.streamProblems().get(0).text())
-                .isEqualTo("`us_1` does not answer; 2 of 3 replicas are left, 0 more may fail.");
+        assertThat(serversWith(status, ProblemKind.REPLICA_UNREACHABLE)).isEqualTo(names("us_1"));
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -394,11 +431,13 @@ final class StatusReaderTest {
                 .withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2")
                 .status();
         assertThat(out.state()).isEqualTo(ClusterState.DEGRADED);
-        assertThat(out.headline()).contains("not in the meta group: `us_3`");
+        assertThat(out.meta().leftOut()).isEqualTo(names("us_3"));
+        wording.expect(out.headline());
 
         World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         world.server("us_3").jetstream = JetStream.DISABLED;
-        assertThat(world.status().headline()).contains("without JetStream: `us_3`");
+        assertThat(serversWith(world.status(), ProblemKind.JETSTREAM_OFF)).isEqualTo(names("us_3"));
+        wording.expect(world.status().headline());
         world.stream("foo").members.remove("us_2");
         world.stream("foo").messages.remove("us_2");
         assertThat(streamProblemKinds(world.status())).contains(ProblemKind.REPLICAS_MISSING);
@@ -412,10 +451,10 @@ final class StatusReaderTest {
         ClusterStatus status = withPlan(world);
 
         assertThat(streamProblemKinds(status)).contains(ProblemKind.NO_LEADER).doesNotContain(ProblemKind.CATCHING_UP);
-        assertThat(status.nextSteps())
-                .hasSize(2)
-                .last()
-                .satisfies(n -> assertThat(n.text()).containsSubsequence("look again then", "stretchc explain IV204"));
+        assertThat(status.nextSteps()).hasSize(2).last().isEqualTo(remedyOf(Invariant.IV204));
+        assertThat(remedyOf(Invariant.IV204).text())
+                .contains("stretchc explain IV204")
+                .doesNotContain("nats stream rm");
         assertThat(withPlan(world.killed("us_1", "us_2")).nextSteps())
                 .as("too few replicas answer")
                 .noneMatch(n -> n.text().contains("nats stream rm"));
@@ -434,19 +473,19 @@ final class StatusReaderTest {
         world.stream("foo").messages.remove("us_2");
         ClusterStatus status = withPlan(world);
 
-        assertThat(status.headline())
-                .contains("without JetStream: `us_2`")
-                .doesNotContain("does not answer", "not in the meta group");
+        assertThat(serversWith(status, ProblemKind.JETSTREAM_OFF)).isEqualTo(names("us_2"));
+        assertThat(status.clusterProblems()).extracting(Problem::kind).doesNotContain(ProblemKind.SERVER_LEFT_OUT);
+        assertThat(status.servers()).allMatch(ServerStatus::isReachable);
+        wording.expect(status.headline());
         assertThat(status.streamProblems())
-                .extracting(Problem::kind, Problem::text)
+                .extracting(Problem::stream, Problem::kind, Problem::servers)
                 .contains(
-                        tuple(
-                                ProblemKind.REPLICAS_INACCESSIBLE,
-                                "No other server has a copy: its copy is on `us_2`, whose JetStream is off."),
-                        tuple(
-                                ProblemKind.REPLICA_UNREACHABLE,
-                                "`us_2` has its JetStream off; 2 of 3 replicas are left, 0 more may fail."));
-        assertThat(status.nextSteps()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
+                        tuple("solo", ProblemKind.REPLICAS_INACCESSIBLE, names("us_2")),
+                        tuple("foo", ProblemKind.REPLICA_UNREACHABLE, names("us_2")));
+        expectWordingOfStreamProblems(status);
+        assertThat(status.nextSteps())
+                .doesNotContain(remedyOf(Invariant.IV201))
+                .noneMatch(n -> n.text().contains("restore-stream"));
     }
 
     /** As after a downgrade from 2.15.1 to 2.12.15. */
@@ -463,7 +502,9 @@ final class StatusReaderTest {
         assertThat(streamProblemKinds(status))
                 .contains(ProblemKind.NOT_SERVED)
                 .doesNotContain(ProblemKind.NO_REACHABLE_REPLICA);
-        assertThat(status.nextSteps()).extracting(NextStep::text).noneMatch(t -> t.contains("backup"));
+        assertThat(status.nextSteps())
+                .doesNotContain(remedyOf(Invariant.IV201))
+                .noneMatch(n -> n.text().contains("restore-stream"));
     }
 
     @Test
@@ -471,7 +512,8 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().joined("emea_4").killed("emea_4").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
-        assertThat(status.headline()).contains("1 of its 7 members does not answer");
+        assertMetaMembers(status, /* live= */ 6, /* size= */ 7, /* quorum= */ 4);
+        wording.expect(status.headline());
     }
 
     @Test
@@ -497,25 +539,21 @@ final class StatusReaderTest {
         world.stream("foo").placement = List.of("dc:2");
         world.stream("foo").replicas = 1;
 
-        List<String> descriptions = world.status().streamProblems().stream()
-                .map(t -> t.stream() + ": " + t.kind().title() + ": " + t.text())
-                .toList();
+        ClusterStatus status = world.status();
 
-        assertThat(descriptions)
+        assertThat(status.streamProblems())
+                .extracting(Problem::stream, Problem::kind)
                 .containsExactly(
-                        "gone: no copy alive: The meta group knows the stream, but no server that answers has a copy.",
-                        "headless: no leader: 3 of 3 replicas answer (`emea_1` with 5 messages, `us_1` with 5 messages,"
-                                + " `us_2` with 5 messages), which is enough; an election takes up to 20 s.",
-                        "orphan: not listed: Copies exist, but the meta leader does not list the stream.",
-                        "small: replicas missing: The stream has 2 of 3 replicas: `us_1`, `us_2`.",
-                        "haunted: former member: The stream counts former members: `(peer abcdefgh)`.",
-                        "foo: wrong placement: The stream is placed at `dc:2`, but `us_1`, `us_2` do not have these"
-                                + " tags.",
-                        "misplaced: wrong placement: The stream is placed at `ha:1`, but `us_3` does not have these"
-                                + " tags.",
-                        "foo: not as declared: The value of replicas is `1`, but declared is `3`. The value of"
-                                + " placement is `dc:2`, but declared is `ha:1`.",
-                        "foo: catching up: The stream is being moved: it has 3 members for 1 replica.");
+                        tuple("gone", ProblemKind.NO_REACHABLE_REPLICA),
+                        tuple("headless", ProblemKind.NO_LEADER),
+                        tuple("orphan", ProblemKind.NOT_LISTED),
+                        tuple("small", ProblemKind.REPLICAS_MISSING),
+                        tuple("haunted", ProblemKind.STALE_PEER),
+                        tuple("foo", ProblemKind.WRONG_PLACEMENT),
+                        tuple("misplaced", ProblemKind.WRONG_PLACEMENT),
+                        tuple("foo", ProblemKind.CONFIG_DIFFERS),
+                        tuple("foo", ProblemKind.CATCHING_UP));
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -523,8 +561,9 @@ final class StatusReaderTest {
         World world = World.healthy().with("foo", new World.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
         assertThat(world.status().streamProblems())
-                .anyMatch(t -> t.kind() == ProblemKind.STREAM_MISSING
-                        && t.text().equals("The stream is declared, but does not exist."));
+                .extracting(Problem::account, Problem::stream, Problem::kind)
+                .contains(tuple("APP", "foo", ProblemKind.STREAM_MISSING));
+        expectWordingOfStreamProblems(world.status());
         assertThat(world.status().undeclaredStreams()).isEqualTo(1);
 
         assertThat(streamProblemKinds(world.killed("us_3").status())).contains(ProblemKind.NO_REACHABLE_REPLICA);
@@ -545,12 +584,12 @@ final class StatusReaderTest {
             assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.PARTIALLY_OBSERVED);
             assertThat(status.nextSteps())
                     .singleElement()
-                    .satisfies(n -> assertThat(n.text()).contains("`emea_1`", "Change nothing", "near the servers"))
+                    .returns(NextStep.Kind.CHECK_AGAIN, NextStep::kind)
+                    .satisfies(n -> assertThat(n.text()).contains("`emea_1`"))
                     .satisfies(n -> assertThat(n.command()).isEqualTo("stretchc status stretch.yaml"));
         }
-        assertThat(some.headline())
-                .isEqualTo("not fully seen: `emea_1` runs, but has not told everything, so 1 stream is not fully seen;"
-                        + " nothing wrong was seen");
+        wording.expect(some.headline());
+        wording.expect(some.nextSteps().get(0).text());
     }
 
     @Test
@@ -574,7 +613,7 @@ final class StatusReaderTest {
                     .filteredOn(ServerStatus::isPartiallyObserved)
                     .singleElement()
                     .returns(false, ServerStatus::isPartitioned);
-            assertThat(status.nextSteps()).noneMatch(n -> n.text().contains("Start"));
+            assertThat(status.nextSteps()).extracting(NextStep::kind).containsExactly(NextStep.Kind.CHECK_AGAIN);
         }
     }
 
@@ -609,9 +648,9 @@ final class StatusReaderTest {
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
         assertThat(status.streamProblems())
                 .singleElement()
-                .satisfies(t -> assertThat(t.text())
-                        .contains(
-                                "the only site that matches its placement `dc:1`", "`nats stream edit near --tag=ha:"));
+                .returns(ProblemKind.ONE_SITE, Problem::kind)
+                .satisfies(t -> assertThat(t.text()).contains("`dc:1`", "`nats stream edit near --tag=ha:"));
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -632,8 +671,8 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ON_TEMPORARY_TAGS);
-        assertThat(status.streamProblems().get(0).text())
-                .contains("`us_3` has a replica, but the topology does not give it all of the tags `ha:1`");
+        assertThat(status.streamProblems().get(0).text()).contains("`us_3`", "`ha:1`");
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -652,7 +691,8 @@ final class StatusReaderTest {
         assertThat(streamProblemKinds(status))
                 .contains(ProblemKind.ON_FALLBACK)
                 .doesNotContain(ProblemKind.CONFIG_DIFFERS);
-        assertThat(status.streamProblems().get(0).text()).contains("the fallback `us` of its placement");
+        assertThat(status.streamProblems().get(0).text()).contains("`us`");
+        expectWordingOfStreamProblems(status);
     }
 
     @Test
@@ -664,20 +704,34 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
+        assertThat(serversWith(status, ProblemKind.SERVER_UNKNOWN)).isEqualTo(names("stranger"));
+        assertThat(serversWith(status, ProblemKind.TAGS_DIFFER)).isEqualTo(names("us_3"));
         assertThat(status.warnings())
-                .containsExactly(
-                        "These servers answer, but the topology does not have them: `stranger`.",
-                        "The server `us_3` runs without the tags `ha:2` and with the tags `odd:1`,"
-                                + " which are not in the topology.",
-                        "A server runs nats-server 2.8.4, but the oldest supported version is 2.9.0.",
-                        "The topology declares nats-server 2.10.27, but these servers run others: `us_1 2.11.4`,"
-                                + " `us_2 2.8.4`.",
-                        "Not seen: account APP: nobody lets me in");
+                .satisfiesExactly(
+                        undeclared -> assertThat(undeclared).contains("`stranger`"),
+                        tags -> assertThat(tags).containsSubsequence("`us_3`", "`ha:2`", "`odd:1`"),
+                        unsupported -> assertThat(unsupported).contains("2.8.4", "2.9.0"),
+                        versions -> assertThat(versions).contains("2.10.27", "us_1 2.11.4", "us_2 2.8.4"),
+                        gap -> assertThat(gap).contains("account APP", "nobody lets me in"));
+        status.warnings().forEach(wording::expect);
     }
 
     @Test
     void displayedArgumentsAreQuotedForTheShell() {
         assertThat(DisplayedArgument.quote("a/b-1.yaml")).isEqualTo("a/b-1.yaml");
         assertThat(DisplayedArgument.quote("my file's.yaml")).isEqualTo("'my file'\\''s.yaml'");
+    }
+
+    @Test
+    void remedyThatARecommendedStepQuotesIsNotRepeated() {
+        World world = World.healthy();
+        world.stream("foo").leader = null;
+        Remedy remedy = Invariant.IV204.suggestedRemedy();
+        NextStep refusal = NextStep.manual("No plan. " + remedy.render("stretch.yaml"), remedy);
+
+        ClusterStatus status =
+                StatusReader.read(World.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(refusal));
+
+        assertThat(status.nextSteps()).containsExactly(refusal);
     }
 }
