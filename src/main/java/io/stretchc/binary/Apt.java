@@ -32,7 +32,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
         // apt before 2.1.15 has no Error-Mode: it only warns about a list that it could not download
         if (Directories.list(workDirectory.resolve("state/lists")).stream()
                 .noneMatch(f -> f.toString().contains("_Packages"))) {
-            throw new BinarySourceException("apt-get update left no package list");
+            throw new BinarySourceException(SourceFailure.NO_PACKAGE_LIST, "apt-get update left no package list");
         }
         return apt;
     }
@@ -66,13 +66,14 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
         Path file = Directories.list(workDirectory).stream()
                 .filter(f -> f.toString().endsWith(".deb"))
                 .findFirst()
-                .orElseThrow(() -> new BinarySourceException("apt-get download left no package"));
+                .orElseThrow(
+                        () -> new BinarySourceException(SourceFailure.NO_PACKAGE, "apt-get download left no package"));
         ProcessResult result = runner.run(
                 List.of(path.require("dpkg-deb"), "--extract", file.toString(), root.toString()),
                 workDirectory,
                 LOOKUP_TIMEOUT);
         if (!result.isSuccess()) {
-            throw new BinarySourceException("dpkg-deb: " + result.failureReason());
+            throw new BinarySourceException(SourceFailure.PROGRAM_FAILED, "dpkg-deb: " + result.failureReason());
         }
         return root;
     }
@@ -95,7 +96,8 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
         command.addAll(List.of(arguments));
         ProcessResult result = runner.run(command, workDirectory, timeout);
         if (!result.isSuccess()) {
-            throw new BinarySourceException(program + " " + arguments[0] + ": " + result.failureReason());
+            throw new BinarySourceException(
+                    SourceFailure.PROGRAM_FAILED, program + " " + arguments[0] + ": " + result.failureReason());
         }
         return result;
     }

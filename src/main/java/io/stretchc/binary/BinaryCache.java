@@ -41,6 +41,7 @@ final class BinaryCache {
         return Directories.findOwn(environment, "STRETCHC_CACHE", "XDG_CACHE_HOME", ".cache")
                 .map(BinaryCache::new)
                 .orElseThrow(() -> new BinaryException(
+                        BinaryFailure.NO_CACHE_DIRECTORY,
                         "The cache of nats-server binaries has no directory: HOME is not set.",
                         List.of(),
                         "Set STRETCHC_CACHE to a directory."));
@@ -87,10 +88,15 @@ final class BinaryCache {
     /** Locks the file until it is closed. */
     private static void lock(FileChannel file, ServerVersion version, Consumer<String> progress) throws IOException {
         if (file.tryLock() == null) {
-            progress.accept("nats-server " + version + ": another process is fetching it; waiting until it has ended");
-            file.lock(); // This wait is bounded: every source has a timeout, and the lock of a dead process is
-            // released.
+            progress.accept(describeLockWait(version));
+            // This wait is bounded: every source has a timeout, and the lock of a dead process is released.
+            file.lock();
         }
+    }
+
+    /** Returns the progress line of a process that waits for the lock of a version. */
+    static String describeLockWait(ServerVersion version) {
+        return "nats-server " + version + ": another process is fetching it; waiting until it has ended";
     }
 
     /** Copies a file into the cache, if it reports the wanted version. The caller must be inside {@link #withLock}. */
@@ -102,13 +108,7 @@ final class BinaryCache {
             if (Files.getFileStore(temporary).supportsFileAttributeView("posix")) {
                 Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
-            VersionProbe.Result probed = probe.probe(temporary);
-            if (!version.equals(probed.version())) {
-                throw new BinarySourceException(
-                        probed.version() == null
-                                ? "the file that it gave is not usable: " + probed.problem()
-                                : "the file that it gave is " + probed.version() + ", not " + version);
-            }
+            checkVersion(temporary, version, probe);
             String hash = FileHash.of(temporary);
             Files.deleteIfExists(checksumFile(binary));
             AtomicFile.replace(temporary, binary);
@@ -116,6 +116,20 @@ final class BinaryCache {
             return binary;
         } finally {
             Files.deleteIfExists(temporary);
+        }
+    }
+
+    private static void checkVersion(Path file, ServerVersion wanted, VersionProbe probe) throws BinarySourceException {
+        ServerVersion reported;
+        try {
+            reported = probe.probe(file);
+        } catch (UnusableBinaryException e) {
+            throw new BinarySourceException(
+                    SourceFailure.EXECUTABLE_UNUSABLE, "the file that it gave is not usable: " + e.getMessage());
+        }
+        if (!reported.equals(wanted)) {
+            throw new BinarySourceException(
+                    SourceFailure.OTHER_VERSION, "the file that it gave is " + reported + ", not " + wanted);
         }
     }
 
@@ -136,7 +150,8 @@ final class BinaryCache {
 
     BinaryException unusable(IOException e) {
         return new BinaryException(
-                "The cache of nats-server binaries, " + binaries + ", is not usable: " + FailureReason.of(e) + ".",
+                BinaryFailure.CACHE_UNUSABLE,
+                "The cache of nats-server binaries, " + binaries + ", is not usable: " + IoFailures.describe(e) + ".",
                 List.of(),
                 "Make it a directory that you can write to, or set STRETCHC_CACHE to another directory.");
     }

@@ -100,6 +100,7 @@ public final class BinaryFinder {
         }
         if (wanted.anyPatch()) {
             throw new BinaryException(
+                    BinaryFailure.FULL_VERSION_NEEDED,
                     "There is no nats-server " + wanted + ".x on this machine, and only a full version can be fetched.",
                     notes,
                     "Name a release, such as " + wanted + ".1.");
@@ -145,6 +146,7 @@ public final class BinaryFinder {
                 return new ServerBinary(installed, version, Origin.CACHE);
             } catch (ChecksumException e) {
                 throw new BinaryException(
+                        BinaryFailure.WRONG_CHECKSUM,
                         "nats-server " + version + " was not installed: the download has the wrong checksum.",
                         List.of(title + ": " + e.getMessage()),
                         "It is damaged or was tampered with, so no other source was tried. Check any proxy or mirror, then"
@@ -160,7 +162,10 @@ public final class BinaryFinder {
             }
         }
         throw new BinaryException(
-                "nats-server " + version + " could not be fetched.", reasons, manualRemedies(version));
+                BinaryFailure.NO_SOURCE_HAS_IT,
+                "nats-server " + version + " could not be fetched.",
+                reasons,
+                manualRemedies(version));
     }
 
     private String[] manualRemedies(ServerVersion version) {

@@ -4,7 +4,7 @@ import io.stretchc.language.diag.StretchcException;
 
 /** A source cannot provide a binary. The message is the reason, as a clause. */
 sealed class BinarySourceException extends StretchcException permits ChecksumException {
-    BinarySourceException(String reason) {
-        super(Kind.UNREACHABLE, reason);
+    BinarySourceException(SourceFailure reason, String message) {
+        super(Kind.UNREACHABLE, reason, message);
     }
 }

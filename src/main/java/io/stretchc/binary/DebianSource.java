@@ -45,6 +45,7 @@ final class DebianSource implements BinarySource {
         path.require("apt-get");
         AptSources mirror = AptSources.findDebianArchive(AptSources.read(aptDirectory))
                 .orElseThrow(() -> new BinarySourceException(
+                        SourceFailure.NO_DEBIAN_MIRROR,
                         "apt has no package source for Debian's main archive on this machine"));
         var aptEnvironment = new TreeMap<>(environment);
         aptEnvironment.put("LC_ALL", "C");
@@ -64,7 +65,8 @@ final class DebianSource implements BinarySource {
             List<String> otherVersions = versionsBySuite.getOrDefault(suite, List.of());
             availability.add(suite + " has " + (otherVersions.isEmpty() ? "none" : String.join(", ", otherVersions)));
         }
-        throw new BinarySourceException("no Debian suite has this version: " + String.join("; ", availability));
+        throw new BinarySourceException(
+                SourceFailure.NOT_PUBLISHED, "no Debian suite has this version: " + String.join("; ", availability));
     }
 
     /** Returns the suites that may have a version, the most likely first. */
@@ -98,6 +100,7 @@ final class DebianSource implements BinarySource {
                 .map(root::resolve)
                 .filter(f -> Files.isRegularFile(f, LinkOption.NOFOLLOW_LINKS))
                 .findFirst()
-                .orElseThrow(() -> new BinarySourceException("the package contains no nats-server executable"));
+                .orElseThrow(() -> new BinarySourceException(
+                        SourceFailure.EXECUTABLE_MISSING, "the package contains no nats-server executable"));
     }
 }

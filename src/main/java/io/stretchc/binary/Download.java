@@ -54,7 +54,8 @@ final class Download {
         int status = await(download, timeout);
         LOG.debug("Download of {} ended with HTTP status {}", withoutCredentials(address), status);
         if (status != 200) {
-            throw new BinarySourceException("the server answered " + status + " for " + address);
+            throw new BinarySourceException(
+                    SourceFailure.HTTP_ERROR, "the server answered " + status + " for " + address);
         }
     }
 
@@ -64,14 +65,16 @@ final class Download {
             return download.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             download.cancel(true);
-            throw new BinarySourceException("the download did not end within " + timeout.toSeconds() + " s");
+            throw new BinarySourceException(
+                    SourceFailure.TIMED_OUT, "the download did not end within " + timeout.toSeconds() + " s");
         } catch (InterruptedException e) {
             download.cancel(true);
             Thread.currentThread().interrupt();
-            throw new BinarySourceException("interrupted");
+            throw new BinarySourceException(SourceFailure.INTERRUPTED, "interrupted");
         } catch (ExecutionException e) {
             throw new BinarySourceException(
-                    "not reachable (" + FailureReason.of(e.getCause() == null ? e : e.getCause()) + ")");
+                    SourceFailure.DOWNLOAD_FAILED,
+                    "not reachable (" + IoFailures.describe(e.getCause() == null ? e : e.getCause()) + ")");
         }
     }
 

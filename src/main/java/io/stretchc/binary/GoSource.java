@@ -54,11 +54,12 @@ record GoSource(Map<String, String> environment) implements BinarySource {
         if (installed.isPresent() && needed.isPresent() && Arrays.compare(installed.get(), needed.get()) < 0) {
             String toolchain = formatGoVersion(needed.get());
             throw new BinarySourceException(
+                    SourceFailure.GO_TOO_OLD,
                     "it needs Go " + toolchain + ", but this machine has Go " + formatGoVersion(installed.get())
                             + ". Install a newer Go, or let Go download it: GOTOOLCHAIN=go" + toolchain
                             + " stretchc lab fetch " + version + " --from go");
         }
-        throw new BinarySourceException(result.failureReason());
+        throw new BinarySourceException(SourceFailure.PROGRAM_FAILED, result.failureReason());
     }
 
     /** Reads a file that only serves to explain a failure; empty if it cannot be read. */

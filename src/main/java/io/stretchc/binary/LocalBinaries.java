@@ -80,40 +80,40 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     }
 
     private ServerBinary probeNamed(Path file) throws BinaryException {
-        VersionProbe.Result probed = probe.probe(file);
-        ServerVersion version = probed.version();
-        if (version == null) {
-            throw unusableNamedBinary(file, probed.problem());
+        try {
+            return new ServerBinary(file.toAbsolutePath().normalize(), probe.probe(file), Origin.ENVIRONMENT);
+        } catch (UnusableBinaryException e) {
+            throw unusableNamedBinary(file, e);
         }
-        return new ServerBinary(file.toAbsolutePath().normalize(), version, Origin.ENVIRONMENT);
     }
 
     private Optional<ServerBinary> probeDiscovered(Path file, Origin origin, Consumer<String> notes) {
-        VersionProbe.Result probed = probe.probe(file);
-        ServerVersion version = probed.version();
-        if (version == null) {
-            notes.accept(file + " (" + origin + ") is skipped: " + probed.problem());
+        try {
+            return Optional.of(new ServerBinary(file.toAbsolutePath().normalize(), probe.probe(file), origin));
+        } catch (UnusableBinaryException e) {
+            notes.accept(file + " (" + origin + ") is skipped: " + e.getMessage());
             return Optional.empty();
         }
-        return Optional.of(new ServerBinary(file.toAbsolutePath().normalize(), version, origin));
     }
 
     /** Returns the paths in the variable. All must be executable, even those after the wanted one. */
     private List<Path> checkedNamedPaths() throws BinaryException {
         List<Path> named = SearchPath.split(environment.getOrDefault(VARIABLE, ""));
         for (Path file : named) {
-            String problem = VersionProbe.describeExecutionFailure(file);
-            if (!problem.isEmpty()) {
-                throw unusableNamedBinary(file, problem);
+            try {
+                VersionProbe.checkExecutable(file);
+            } catch (UnusableBinaryException e) {
+                throw unusableNamedBinary(file, e);
             }
         }
         return named;
     }
 
-    private static BinaryException unusableNamedBinary(Path file, String problem) {
+    private static BinaryException unusableNamedBinary(Path file, UnusableBinaryException problem) {
         return new BinaryException(
+                problem.reason(),
                 "The nats-server binary " + Messages.quote(file) + ", named by " + VARIABLE + ", cannot be used: "
-                        + problem + ".",
+                        + problem.getMessage() + ".",
                 List.of(),
                 "Name an executable nats-server of a released version, or leave it out.");
     }

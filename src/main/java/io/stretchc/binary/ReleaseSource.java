@@ -56,8 +56,8 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
         download.toFile(checksums, release.resolve("SHA256SUMS"), CHECKSUMS_TIMEOUT, MAX_CHECKSUMS_BYTES);
         String expectedDigest = findDigest(
                         Files.readString(checksums, StandardCharsets.ISO_8859_1), baseName + ".tar.gz")
-                .orElseThrow(
-                        () -> new BinarySourceException("SHA256SUMS of the release lists no archive for " + platform));
+                .orElseThrow(() -> new BinarySourceException(
+                        SourceFailure.NOT_PUBLISHED, "SHA256SUMS of the release lists no archive for " + platform));
         Path archive = work.resolve("archive");
         download.toFile(archive, release.resolve(baseName + ".tar.gz"), ARCHIVE_TIMEOUT, MAX_ARCHIVE_BYTES);
         BinarySource.verifyChecksum(archive, expectedDigest, "SHA256SUMS of the release");
@@ -65,7 +65,8 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
         String tar = new SearchPath(environment).require("tar");
         new ProcessRunner(environment).run(List.of(tar, "-xzf", archive.toString(), entry), work, ARCHIVE_TIMEOUT);
         if (!Files.isRegularFile(work.resolve(entry), LinkOption.NOFOLLOW_LINKS)) {
-            throw new BinarySourceException(baseName + ".tar.gz contains no " + entry);
+            throw new BinarySourceException(
+                    SourceFailure.EXECUTABLE_MISSING, baseName + ".tar.gz contains no " + entry);
         }
         return work.resolve(entry);
     }

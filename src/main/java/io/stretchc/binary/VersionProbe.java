@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an executable with {@code --version}. Every nats-server from 2.0 on prints {@code nats-server: v2.10.27} to
@@ -21,44 +20,37 @@ import org.jspecify.annotations.Nullable;
 record VersionProbe(ProcessRunner runner, Duration timeout) {
     private static final Pattern VERSION_OUTPUT = Pattern.compile("nats-server: v(\\d+\\.\\d+\\.\\d+)\\s*");
 
-    /**
-     * Either a version or a problem.
-     *
-     * @param problem a clause; empty if there is a version
-     */
-    record Result(@Nullable ServerVersion version, String problem) {}
-
-    Result probe(Path executable) {
-        String problem = describeExecutionFailure(executable);
-        if (!problem.isEmpty()) {
-            return new Result(null, problem);
-        }
+    /** Returns the version that an executable reports. */
+    ServerVersion probe(Path executable) throws UnusableBinaryException {
+        checkExecutable(executable);
         Path directory = Objects.requireNonNull(executable.toAbsolutePath().getParent());
         ProcessResult result =
                 runner.run(List.of(executable.toAbsolutePath().toString(), "--version"), directory, timeout);
-        Matcher output = VERSION_OUTPUT.matcher(result.out());
-        if (result.isSuccess() && output.matches()) {
-            Optional<ServerVersion> version = ServerVersion.parse(output.group(1));
-            if (version.isPresent()) {
-                return new Result(version.get(), "");
-            }
+        if (!result.isSuccess()) {
+            throw new UnusableBinaryException(
+                    BinaryFailure.VERSION_QUERY_FAILED, "it does not answer --version: " + result.failureReason());
         }
-        return new Result(
-                null,
-                result.isSuccess()
-                        ? "it does not answer --version as a nats-server release does: "
-                                + Messages.quote(result.out().strip())
-                        : "it does not answer --version: " + result.failureReason());
+        Matcher output = VERSION_OUTPUT.matcher(result.out());
+        Optional<ServerVersion> version = output.matches() ? ServerVersion.parse(output.group(1)) : Optional.empty();
+        return version.orElseThrow(() -> new UnusableBinaryException(
+                BinaryFailure.NOT_A_RELEASE,
+                "it does not answer --version as a nats-server release does: "
+                        + Messages.quote(result.out().strip())));
     }
 
-    /** Returns why a file cannot be run; an empty string if it can. */
-    static String describeExecutionFailure(Path executable) {
-        if (!Files.exists(executable)) {
-            return "there is no such file";
+    /** Checks that a file can be run, without running it. */
+    static void checkExecutable(Path file) throws UnusableBinaryException {
+        if (!Files.exists(file)) {
+            throw new UnusableBinaryException(BinaryFailure.NO_SUCH_FILE, "there is no such file");
         }
-        if (!Files.isRegularFile(executable)) {
-            return Files.isDirectory(executable) ? "it is a directory" : "it is not a regular file";
+        if (Files.isDirectory(file)) {
+            throw new UnusableBinaryException(BinaryFailure.IS_DIRECTORY, "it is a directory");
         }
-        return Files.isExecutable(executable) ? "" : "it is not executable";
+        if (!Files.isRegularFile(file)) {
+            throw new UnusableBinaryException(BinaryFailure.NOT_REGULAR_FILE, "it is not a regular file");
+        }
+        if (!Files.isExecutable(file)) {
+            throw new UnusableBinaryException(BinaryFailure.NOT_EXECUTABLE, "it is not executable");
+        }
     }
 }

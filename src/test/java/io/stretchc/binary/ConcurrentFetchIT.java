@@ -3,6 +3,7 @@ package io.stretchc.binary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.stretchc.language.topology.ServerVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ class ConcurrentFetchIT {
     private record Run(Process process, Path out, Path err) {
         boolean isWaitingForLock() {
             try {
-                return Files.readString(err).contains("another process is fetching it");
+                return Files.readString(err).contains(BinaryCache.describeLockWait(new ServerVersion(2, 99, 1)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -56,7 +57,7 @@ class ConcurrentFetchIT {
 
         Path fetched = directory.resolve("cache/nats-server/2.99.1/nats-server");
         for (Run run : runs) {
-            assertThat(run.err).content().doesNotContain("could not be had");
+            assertThat(run.process.exitValue()).as(Files.readString(run.err)).isZero();
             assertThat(run.out).hasContent(fetched + "\n");
         }
         assertThat(log).hasContent("built");

@@ -1,7 +1,7 @@
 package io.stretchc.binary;
 
+import static io.stretchc.binary.FailureAssertions.assertFailsWith;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.language.topology.ServerVersion;
 import java.io.IOException;
@@ -82,12 +82,12 @@ class DebianSourceTest {
     void packageListOfASuiteIsDownloadedOnce() throws Exception {
         DebianSource source = source();
 
-        assertThatThrownBy(() -> fetch(source, "2.12.15"))
-                .hasMessage("no Debian suite has this version: sid has 2.15.1+ds-1");
-        assertThatThrownBy(() -> fetch(source, "2.14.5"))
-                .hasMessage("no Debian suite has this version: sid has 2.15.1+ds-1");
-        assertThatThrownBy(() -> fetch(source, "2.9.11"))
-                .hasMessage("no Debian suite has this version: bookworm has none; sid has 2.15.1+ds-1");
+        assertFailsWith(SourceFailure.NOT_PUBLISHED, () -> fetch(source, "2.12.15"))
+                .hasMessageContainingAll("sid", "2.15.1+ds-1");
+        assertFailsWith(SourceFailure.NOT_PUBLISHED, () -> fetch(source, "2.14.5"))
+                .hasMessageContainingAll("sid", "2.15.1+ds-1");
+        assertFailsWith(SourceFailure.NOT_PUBLISHED, () -> fetch(source, "2.9.11"))
+                .hasMessageContainingAll("bookworm", "sid", "2.15.1+ds-1");
 
         assertThat(calls()).containsExactly("update in sid", "update in bookworm");
     }
@@ -119,25 +119,25 @@ class DebianSourceTest {
     @Test
     void missingAptOrDebianSourceIsTheReason() throws Exception {
         var bare = new DebianSource(Map.of("PATH", directory.toString()), apt);
-        assertThatThrownBy(() -> fetch(bare, "2.10.27")).hasMessage("there is no `apt-get` on PATH");
+        assertFailsWith(SourceFailure.PROGRAM_MISSING, () -> fetch(bare, "2.10.27"))
+                .hasMessageContaining("apt-get");
 
         Files.writeString(apt.resolve("sources.list"), "");
-        assertThatThrownBy(() -> fetch(source(), "2.10.27"))
-                .hasMessage("apt has no package source for Debian's main archive on this machine");
+        assertFailsWith(SourceFailure.NO_DEBIAN_MIRROR, () -> fetch(source(), "2.10.27"));
     }
 
     @Test
     void errorOfAptUpdateIsTheReason() {
         Script.write(bin.resolve("apt-get"), "echo 'E: The mirror is not reachable' >&2; exit 100");
 
-        assertThatThrownBy(() -> fetch(source(), "2.15.1"))
-                .hasMessage("apt-get update: E: The mirror is not reachable");
+        assertFailsWith(SourceFailure.PROGRAM_FAILED, () -> fetch(source(), "2.15.1"))
+                .hasMessageContainingAll("apt-get update", "E: The mirror is not reachable");
     }
 
     @Test
     void updateWithoutPackageListIsAnError() {
         Script.write(bin.resolve("apt-get"), "exit 0");
 
-        assertThatThrownBy(() -> fetch(source(), "2.15.1")).hasMessage("apt-get update left no package list");
+        assertFailsWith(SourceFailure.NO_PACKAGE_LIST, () -> fetch(source(), "2.15.1"));
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.binary;
 
+import static io.stretchc.binary.FailureAssertions.assertFailsWith;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -39,8 +39,7 @@ class EnvironmentProxyTest {
     @ParameterizedTest
     @ValueSource(strings = {"socks5://me:hunter2@proxy.invalid", "http://me:hunter2 @proxy.invalid"})
     void anUnusableProxyIsNeitherBypassedNorQuoted(String address) {
-        assertThatThrownBy(() -> select(Map.of("https_proxy", address)))
-                .isInstanceOf(BinarySourceException.class)
+        assertFailsWith(SourceFailure.INVALID_PROXY, () -> select(Map.of("https_proxy", address)))
                 .hasMessageNotContaining("hunter2");
     }
 

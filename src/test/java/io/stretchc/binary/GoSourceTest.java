@@ -1,7 +1,7 @@
 package io.stretchc.binary;
 
+import static io.stretchc.binary.FailureAssertions.assertFailsWith;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Files;
@@ -39,9 +39,8 @@ class GoSourceTest {
     void errorOfGoIsTheReason() {
         Script.write(directory.resolve("go"), "echo 'go: unknown revision v2.12.15' >&2; exit 1");
 
-        assertThatThrownBy(() -> source().fetch(VERSION, directory))
-                .isInstanceOf(BinarySourceException.class)
-                .hasMessage("go: unknown revision v2.12.15");
+        assertFailsWith(SourceFailure.PROGRAM_FAILED, () -> source().fetch(VERSION, directory))
+                .hasMessageContaining("go: unknown revision v2.12.15");
     }
 
     @Test
@@ -51,14 +50,15 @@ class GoSourceTest {
                 directory.resolve("go"),
                 "case $1 in env) echo go1.26.8 ;; list) echo $PWD/go.mod ;; *) exit 1 ;; esac");
 
-        assertThatThrownBy(() -> source().fetch(VERSION, directory))
-                .hasMessageContaining("needs Go 1.27.0, but this machine has Go 1.26.8")
-                .hasMessageContaining("GOTOOLCHAIN=go1.27.0 stretchc lab fetch 2.12.15");
+        assertFailsWith(SourceFailure.GO_TOO_OLD, () -> source().fetch(VERSION, directory))
+                .hasMessageContainingAll("1.26.8", "GOTOOLCHAIN=go1.27.0 stretchc lab fetch 2.12.15");
     }
 
     @Test
     void missingGoIsTheReason() {
-        assertThatThrownBy(() -> new GoSource(Map.of("PATH", directory.toString())).fetch(VERSION, directory))
-                .hasMessage("there is no `go` on PATH");
+        assertFailsWith(
+                        SourceFailure.PROGRAM_MISSING,
+                        () -> new GoSource(Map.of("PATH", directory.toString())).fetch(VERSION, directory))
+                .hasMessageContaining("`go`");
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.binary;
 
+import static io.stretchc.binary.FailureAssertions.assertFailsWith;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.stretchc.language.topology.ServerVersion;
@@ -132,7 +132,8 @@ class ReleaseSourceTest {
         publish(STEM + ".tar.gz", link);
         publishChecksums(FileHash.of(link) + "  " + STEM + ".tar.gz\n");
 
-        assertThatThrownBy(() -> fetch("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
+        assertFailsWith(SourceFailure.EXECUTABLE_MISSING, () -> fetch(""))
+                .hasMessageContainingAll(STEM + ".tar.gz", STEM + "/nats-server");
     }
 
     @Test
@@ -140,9 +141,9 @@ class ReleaseSourceTest {
         publish(STEM + ".tar.gz", archive());
         publishChecksums("0".repeat(64) + "  " + STEM + ".tar.gz\n");
 
-        assertThatThrownBy(() -> fetch(""))
+        assertFailsWith(SourceFailure.WRONG_CHECKSUM, () -> fetch(""))
                 .isInstanceOf(ChecksumException.class)
-                .hasMessageContaining("SHA256SUMS of the release says " + "0".repeat(64));
+                .hasMessageContainingAll("SHA256SUMS", "0".repeat(64));
         assertThat(work.resolve("nats-server")).doesNotExist();
     }
 
@@ -152,18 +153,20 @@ class ReleaseSourceTest {
         publishChecksums(
                 FileHash.of(archive()) + "  other.tar.gz\n" + FileHash.of(archive()) + " " + STEM + ".tar.gz\n");
 
-        assertThatThrownBy(() -> fetch("")).hasMessage("SHA256SUMS of the release lists no archive for linux-amd64");
+        assertFailsWith(SourceFailure.NOT_PUBLISHED, () -> fetch("")).hasMessageContaining("linux-amd64");
     }
 
     @Test
     void missingChecksumFileOrExecutableIsTheReason() throws Exception {
-        assertThatThrownBy(() -> fetch(""))
-                .hasMessage("the server answered 404 for " + base.resolve("v2.12.15/SHA256SUMS"));
+        assertFailsWith(SourceFailure.HTTP_ERROR, () -> fetch(""))
+                .hasMessageContainingAll(
+                        "404", base.resolve("v2.12.15/SHA256SUMS").toString());
 
         Path other = archive("README.md", "text");
         publish(STEM + ".tar.gz", other);
         publishChecksums(FileHash.of(other) + "  " + STEM + ".tar.gz\n");
-        assertThatThrownBy(() -> fetch("")).hasMessage(STEM + ".tar.gz contains no " + STEM + "/nats-server");
+        assertFailsWith(SourceFailure.EXECUTABLE_MISSING, () -> fetch(""))
+                .hasMessageContainingAll(STEM + ".tar.gz", STEM + "/nats-server");
     }
 
     @Test
@@ -173,22 +176,20 @@ class ReleaseSourceTest {
             port = socket.getLocalPort();
         }
         var address = URI.create("http://127.0.0.1:" + port + "/");
-        assertThatThrownBy(() -> download(address, LONG_TIMEOUT, 10))
-                .isInstanceOf(BinarySourceException.class)
-                .hasMessageStartingWith("not reachable (");
+        assertFailsWith(SourceFailure.DOWNLOAD_FAILED, () -> download(address, LONG_TIMEOUT, 10));
     }
 
     @Test
     void stalledDownloadTimesOut() {
-        assertThatThrownBy(() -> download(base.resolve("stalls"), Duration.ofSeconds(1), 1000))
-                .hasMessage("the download did not end within 1 s");
+        assertFailsWith(SourceFailure.TIMED_OUT, () -> download(base.resolve("stalls"), Duration.ofSeconds(1), 1000))
+                .hasMessageContaining("1 s");
     }
 
     @Test
     void downloadAboveTheSizeLimitFails() {
         files.put("/large", new byte[1001]);
-        assertThatThrownBy(() -> download(base.resolve("large"), LONG_TIMEOUT, 1000))
-                .hasMessageContaining("the file is larger than 1000 bytes");
+        assertFailsWith(SourceFailure.DOWNLOAD_FAILED, () -> download(base.resolve("large"), LONG_TIMEOUT, 1000))
+                .hasMessageContaining("1000");
         files.put("/fits", new byte[1000]);
         assertThat(work.resolve("file")).satisfies(f -> {
             download(base.resolve("fits"), LONG_TIMEOUT, 1000);

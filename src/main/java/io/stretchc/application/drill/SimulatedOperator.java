@@ -21,9 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Acts as the on-call operator of a random drill, who does only what stretchc suggests: resumes an {@code apply} that
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
  * healthy cluster within ten minutes, the cluster is wedged and the drill fails.
  *
  * <p>Decisions rest on exit codes, the JSON of {@code status} and observations. The only thing taken from the text of a
- * refusal is a suggested command line, which is run as printed.
+ * refusal is a suggested command line, which is run as printed; see {@link SuggestedPlans}.
  */
 final class SimulatedOperator {
     private static final Duration WEDGE_TIMEOUT = Duration.ofMinutes(10);
@@ -40,11 +38,6 @@ final class SimulatedOperator {
 
     /** How often a refusal may repeat before it is final. Elections and the reports of leaders take up to a minute. */
     private static final int MAX_REPEATED_REFUSALS = 20;
-
-    private static final String PLAN_COMMAND = "stretchc plan ";
-
-    /** Matches a {@code plan} command line in backticks or on a line of its own. */
-    private static final Pattern SUGGESTED_PLAN = Pattern.compile("(?:`|^)(" + PLAN_COMMAND + "[^`]+)");
 
     private final DrillSession session;
     private final RandomDrill drill;
@@ -156,7 +149,7 @@ final class SimulatedOperator {
                 recreateStreamsThatBlockPlans();
             }
             declareStandIns(readStatus().map(Status::serversWithoutStandIn).orElse(List.of()));
-            arguments = findSuggestedPlan(result).orElse(requested);
+            arguments = suggestedPlans().findIn(result).orElse(requested);
             DrillShell.pause(RETRY_INTERVAL);
             faults.undoExpired();
         }
@@ -222,7 +215,7 @@ final class SimulatedOperator {
             Status status = CommandOutput.read(Status.class, result.out()).orElse(null);
             boolean replicasRestored = session.streams().restoreReplicas(drill.streams(), session.observe());
             if (status != null) {
-                Optional<List<String>> suggestedPlan = choosePlan(status.planCommands());
+                Optional<List<String>> suggestedPlan = suggestedPlans().choose(status.planCommands());
                 boolean healthy = replicasRestored && status.isHealthy() && suggestedPlan.isEmpty();
                 if (healthy && !planAndApply(List.of(), phase)) {
                     return;
@@ -254,32 +247,9 @@ final class SimulatedOperator {
                 Status.class, session.shell().runUnrecorded(statusCommand()).out());
     }
 
-    private Optional<List<String>> findSuggestedPlan(CommandResult refusal) {
-        return choosePlan(refusal.lastLines().stream()
-                .flatMap(line -> SUGGESTED_PLAN.matcher(line).results())
-                .map(match -> match.group(1))
-                .toList());
-    }
-
-    /**
-     * Chooses among suggested {@code plan} command lines, and returns the arguments of the chosen one. The operator
-     * knows whether the loss is permanent, and prefers the command that says so.
-     */
-    private Optional<List<String>> choosePlan(List<String> commands) {
-        List<List<String>> candidates =
-                commands.stream().map(this::planArguments).toList();
-        String preferredOption = drill.permanentLoss() ? "--lost" : "--away";
-        return candidates.stream()
-                .filter(arguments -> arguments.contains(preferredOption))
-                .findFirst()
-                .or(() -> candidates.stream().findFirst());
-    }
-
-    /** Returns the arguments between {@code stretchc plan} and the topology file. */
-    private List<String> planArguments(String command) {
-        return Stream.of(command.substring(PLAN_COMMAND.length()).split(" ", -1))
-                .takeWhile(argument -> !argument.equals(session.topologyPath()))
-                .toList();
+    /** The result must not be kept, because each change of the topology is written to a new file. */
+    private SuggestedPlans suggestedPlans() {
+        return new SuggestedPlans(session.topologyPath(), drill.permanentLoss());
     }
 
     private void declareStandIns(List<String> servers) throws DrillException {

@@ -2,14 +2,23 @@ package io.stretchc.backups.archive;
 
 import java.io.IOException;
 
-/** An archive was truncated or modified, or is another kind of file. */
+/**
+ * An archive was truncated or modified, or is another kind of file. The message continues a sentence that begins with
+ * "the archive".
+ */
 public final class DamagedArchiveException extends IOException {
-    /** Creates the exception. The message continues a sentence that begins with "the archive". */
-    public DamagedArchiveException(String message) {
-        super(message);
+    private final ArchiveDamage damage;
+
+    DamagedArchiveException(ArchiveDamage damage) {
+        super(damage.description());
+        this.damage = damage;
+    }
+
+    public ArchiveDamage damage() {
+        return damage;
     }
 
     static DamagedArchiveException malformed() {
-        return new DamagedArchiveException("is not what a nats-server writes");
+        return new DamagedArchiveException(ArchiveDamage.MALFORMED);
     }
 }

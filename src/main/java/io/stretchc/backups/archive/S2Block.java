@@ -141,6 +141,6 @@ final class S2Block {
     }
 
     private static DamagedArchiveException corrupt() {
-        return new DamagedArchiveException("holds a block that cannot be unpacked");
+        return new DamagedArchiveException(ArchiveDamage.CORRUPT_BLOCK);
     }
 }

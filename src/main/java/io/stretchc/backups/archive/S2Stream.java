@@ -67,7 +67,7 @@ final class S2Stream extends InputStream {
     }
 
     private static DamagedArchiveException truncated() {
-        return new DamagedArchiveException("is cut off");
+        return new DamagedArchiveException(ArchiveDamage.TRUNCATED);
     }
 
     /** Reads the next chunk, which may have no data. Returns false at the end of the input. */
@@ -82,10 +82,10 @@ final class S2Stream extends InputStream {
         int chunkType = header[0] & 0xff;
         int length = littleEndian(header, 1, 3);
         if (!identified && chunkType != STREAM_IDENTIFIER) {
-            throw new DamagedArchiveException("is not an S2 stream");
+            throw new DamagedArchiveException(ArchiveDamage.NOT_S2);
         }
         if (length > MAX_CHUNK_BYTES && chunkType < FIRST_SKIPPABLE) {
-            throw new DamagedArchiveException("holds a chunk that is too large");
+            throw new DamagedArchiveException(ArchiveDamage.CHUNK_TOO_LARGE);
         }
         if (chunkType >= FIRST_SKIPPABLE && chunkType != STREAM_IDENTIFIER) {
             if (in.readNBytes(length).length
@@ -105,7 +105,7 @@ final class S2Stream extends InputStream {
             return true;
         }
         if (chunkType > UNCOMPRESSED || length < CHECKSUM_BYTES) {
-            throw new DamagedArchiveException("holds a chunk of an unknown type");
+            throw new DamagedArchiveException(ArchiveDamage.UNKNOWN_CHUNK);
         }
         unpack(chunkType, length);
         return true;
@@ -116,13 +116,13 @@ final class S2Stream extends InputStream {
             identified |= length == identifier.length && Arrays.equals(chunk, 0, length, identifier, 0, length);
         }
         if (!identified) {
-            throw new DamagedArchiveException("is not an S2 stream");
+            throw new DamagedArchiveException(ArchiveDamage.NOT_S2);
         }
     }
 
     private void ensureBlockCapacity(long size) throws DamagedArchiveException {
         if (size > MAX_BLOCK_BYTES) {
-            throw new DamagedArchiveException("holds a chunk that is too large");
+            throw new DamagedArchiveException(ArchiveDamage.CHUNK_TOO_LARGE);
         }
         if (size > block.length) {
             block = new byte[(int) Math.min(MAX_BLOCK_BYTES, size * 2)];
@@ -144,7 +144,7 @@ final class S2Stream extends InputStream {
 
         int storedChecksum = littleEndian(chunk, 0, CHECKSUM_BYTES);
         if (mask((int) crc.getValue()) != storedChecksum) {
-            throw new DamagedArchiveException("was changed: a checksum in it is wrong");
+            throw new DamagedArchiveException(ArchiveDamage.WRONG_CHECKSUM);
         }
         position = 0;
         end = size;

@@ -42,7 +42,7 @@ public final class StreamArchive {
         var archive = new PushbackInputStream(new S2Stream(in, progress), MAGIC.length);
         byte[] magic = archive.readNBytes(MAGIC.length);
         if (magic.length == 0) {
-            throw new DamagedArchiveException("is empty");
+            throw new DamagedArchiveException(ArchiveDamage.EMPTY);
         }
         try {
             if (Arrays.equals(magic, MAGIC)) {
@@ -51,7 +51,7 @@ public final class StreamArchive {
             archive.unread(magic);
             return new TarReader(new DataInputStream(archive)).readToEnd();
         } catch (EOFException e) {
-            throw new DamagedArchiveException("is cut off");
+            throw new DamagedArchiveException(ArchiveDamage.TRUNCATED);
         } catch (NumberFormatException e) {
             throw DamagedArchiveException.malformed();
         }

@@ -59,10 +59,10 @@ final class TarReader {
             paxRecords.clear();
         }
         if (paths.contains("errors.txt")) {
-            throw new DamagedArchiveException("is not complete: the server that wrote it reported an error");
+            throw new DamagedArchiveException(ArchiveDamage.SERVER_ERROR);
         }
         if (!paths.contains("meta.inf")) {
-            throw new DamagedArchiveException("has no configuration of a stream in it");
+            throw new DamagedArchiveException(ArchiveDamage.NO_STREAM_CONFIG);
         }
         Set<String> consumers = paths.stream()
                 .filter(path -> path.startsWith("obs/"))

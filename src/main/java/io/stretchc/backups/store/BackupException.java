@@ -7,4 +7,8 @@ public final class BackupException extends StretchcException {
     public BackupException(String message) {
         super(Kind.INVALID, message);
     }
+
+    BackupException(BackupDefect defect, String message) {
+        super(Kind.INVALID, defect, message);
+    }
 }

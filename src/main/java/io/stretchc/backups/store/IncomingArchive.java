@@ -53,6 +53,13 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
     /** A complete archive on disk. */
     record Received(ArchiveContents contents, long bytes, String sha256) {}
 
+    /** The file on disk differs from the bytes that arrived. */
+    static final class ReadBackException extends IOException {
+        ReadBackException() {
+            super("the file does not hold the bytes that were written to it");
+        }
+    }
+
     /** What the verifying thread computed from the received bytes. */
     private record Verification(ArchiveContents contents, String sha256, long crc) {}
 
@@ -70,7 +77,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
         channel.force(/* metaData= */ true);
         Verification verified = Threads.await(verification, IOException.class, InterruptedIOException::new);
         if (checksumOnDisk() != verified.crc()) {
-            throw new IOException("the file does not hold the bytes that were written to it");
+            throw new ReadBackException();
         }
         return new Received(verified.contents(), size, verified.sha256());
     }

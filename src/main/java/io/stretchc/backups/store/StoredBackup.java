@@ -125,17 +125,21 @@ public record StoredBackup(Path directory) {
         if (reading instanceof BackupCodec.Reading.Good good) {
             return Optional.of(good.manifest());
         }
-        throw unusable("Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).reason() + ".");
+        throw unusable(
+                BackupDefect.DAMAGED_MANIFEST,
+                "Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).reason() + ".");
     }
 
     /** Reads only {@code backup.json}. */
     public BackupFile file() throws BackupException {
         Path path = directory.resolve(BACKUP_JSON);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw unusable("It lacks the file " + BACKUP_JSON + ".");
+            throw unusable(BackupDefect.NO_BACKUP_JSON, "It lacks the file " + BACKUP_JSON + ".");
         }
         return BackupFile.read(readText(path))
-                .orElseThrow(() -> unusable("Its file " + BACKUP_JSON + " is not in the format of the nats CLI."));
+                .orElseThrow(() -> unusable(
+                        BackupDefect.MALFORMED_BACKUP_JSON,
+                        "Its file " + BACKUP_JSON + " is not in the format of the nats CLI."));
     }
 
     /** Returns whether all files have the size and the checksum in the manifest. The archive is not decompressed. */
@@ -156,12 +160,15 @@ public record StoredBackup(Path directory) {
         Optional<BackupManifest> manifest = manifest();
         BackupFile file = file();
         List<Path> archives = findArchives();
-        if (archives.size() != 1) {
+        if (archives.isEmpty()) {
             throw unusable(
-                    archives.isEmpty()
-                            ? "It has no archive, neither " + ArchiveFormat.TAR.fileName() + " nor "
-                                    + ArchiveFormat.MESSAGES.fileName() + "."
-                            : "It has two archives, so one of them must belong to another backup.");
+                    BackupDefect.NO_ARCHIVE,
+                    "It has no archive, neither " + ArchiveFormat.TAR.fileName() + " nor "
+                            + ArchiveFormat.MESSAGES.fileName() + ".");
+        }
+        if (archives.size() > 1) {
+            throw unusable(
+                    BackupDefect.TWO_ARCHIVES, "It has two archives, so one of them must belong to another backup.");
         }
         Path archive = archives.get(0);
         try {
@@ -171,7 +178,7 @@ public record StoredBackup(Path directory) {
             }
             return readArchive(archive, file, manifest);
         } catch (IOException e) {
-            throw unusable("It cannot be read. Check its permissions and the disk.");
+            throw unusable(BackupDefect.UNREADABLE, "It cannot be read. Check its permissions and the disk.");
         }
     }
 
@@ -186,7 +193,8 @@ public record StoredBackup(Path directory) {
             try {
                 contents = StreamArchive.check(in);
             } catch (DamagedArchiveException e) {
-                damage = unusable("Its archive " + fileName(archive) + " " + e.getMessage() + ".");
+                damage = unusable(
+                        BackupDefect.DAMAGED_ARCHIVE, "Its archive " + fileName(archive) + " " + e.getMessage() + ".");
             }
             in.transferTo(OutputStream.nullOutputStream());
             String hash = Sha256.hex(digest);
@@ -216,25 +224,30 @@ public record StoredBackup(Path directory) {
             throws BackupException, IOException {
         for (FileChecksum checksum : manifest.files()) {
             if (!checksum.name().equals(BACKUP_JSON) && !ARCHIVE_NAMES.contains(checksum.name())) {
-                throw unusable("Its manifest names a file that does not belong to a backup.");
+                throw unusable(
+                        BackupDefect.FOREIGN_MANIFEST, "Its manifest names a file that does not belong to a backup.");
             }
             Path path = directory.resolve(checksum.name());
             long size = Files.isRegularFile(path) ? Files.size(path) : 0;
             if (size != checksum.bytes()) {
-                throw unusable("Its file " + checksum.name() + " has " + size + " bytes instead of " + checksum.bytes()
-                        + ": it is cut off, or was replaced.");
+                throw unusable(
+                        BackupDefect.WRONG_SIZE,
+                        "Its file " + checksum.name() + " has " + size + " bytes instead of " + checksum.bytes()
+                                + ": it is cut off, or was replaced.");
             }
             if (isHashed.test(checksum.name()) && !FileHash.of(path).equals(checksum.sha256())) {
                 throw checksumMismatch(checksum.name());
             }
         }
         if (manifest.files().size() != 2 || !manifest.stream().equals(file.stream())) {
-            throw unusable("Its manifest belongs to another backup.");
+            throw unusable(BackupDefect.FOREIGN_MANIFEST, "Its manifest belongs to another backup.");
         }
     }
 
     private BackupException checksumMismatch(String name) {
-        return unusable("Its file " + name + " was changed after it was written: its SHA-256 differs.");
+        return unusable(
+                BackupDefect.WRONG_CHECKSUM,
+                "Its file " + name + " was changed after it was written: its SHA-256 differs.");
     }
 
     /**
@@ -247,8 +260,10 @@ public record StoredBackup(Path directory) {
                 && file.counts().messages() > 0
                 && contents.messages() < file.counts().messages()
                 && contents.lastSequence() < file.counts().lastSequence()) {
-            throw unusable("Its archive holds " + contents.messages() + " messages, but " + BACKUP_JSON + " says "
-                    + file.counts().messages() + ".");
+            throw unusable(
+                    BackupDefect.MESSAGES_MISSING,
+                    "Its archive holds " + contents.messages() + " messages, but " + BACKUP_JSON + " says "
+                            + file.counts().messages() + ".");
         }
         return contents;
     }
@@ -269,11 +284,13 @@ public record StoredBackup(Path directory) {
             InputFile.checkRegularFile(path);
             return new String(InputFile.read(path, MAX_TEXT_BYTES), StandardCharsets.UTF_8);
         } catch (InputFile.UnreadableException e) {
-            throw unusable("Its file " + path.getFileName() + " cannot be read: " + e.reason() + ".");
+            throw unusable(
+                    BackupDefect.UNREADABLE, "Its file " + path.getFileName() + " cannot be read: " + e.reason() + ".");
         }
     }
 
-    private BackupException unusable(String reason) {
-        return new BackupException("The backup in " + Messages.quote(directory) + " cannot be used. " + reason);
+    private BackupException unusable(BackupDefect defect, String explanation) {
+        return new BackupException(
+                defect, "The backup in " + Messages.quote(directory) + " cannot be used. " + explanation);
     }
 }

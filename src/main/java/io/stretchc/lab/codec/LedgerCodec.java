@@ -6,6 +6,7 @@ import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
+import io.stretchc.lab.ledger.LedgerDefect;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerHeader;
@@ -56,15 +57,18 @@ public final class LedgerCodec {
         } catch (FormatException e) {
             if (index == null || !lines.isTruncated()) {
                 throw new LedgerException(
+                        LedgerDefect.MALFORMED_LINE,
                         "Line " + number + " is not a line that `stretchc lab load` writes: " + e.getMessage() + ".");
             }
             index.markTorn();
         } catch (LedgerException e) {
-            throw new LedgerException("Line " + number + " contradicts the lines before it: " + e.getMessage()
-                    + ". A ledger must not be edited.");
+            throw new LedgerException(
+                    e.defect(),
+                    "Line " + number + " contradicts the lines before it: " + e.getMessage()
+                            + ". A ledger must not be edited.");
         }
         if (index == null) {
-            throw new LedgerException("It is empty.");
+            throw new LedgerException(LedgerDefect.EMPTY, "It is empty.");
         }
         return index;
     }

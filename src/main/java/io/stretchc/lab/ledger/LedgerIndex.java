@@ -33,14 +33,16 @@ public final class LedgerIndex {
         List<String> streams =
                 header.streams().stream().map(LedgerHeader.Stream::name).toList();
         if (streams.stream().distinct().count() < streams.size()) {
-            throw new LedgerException("a stream is named twice");
+            throw new LedgerException(LedgerDefect.DUPLICATE_NAME, "a stream is named twice");
         }
         for (LedgerHeader.Writer writer : header.writers()) {
             if (!streams.contains(writer.stream())) {
-                throw new LedgerException("writer " + writer.id() + " has the unknown stream " + writer.stream());
+                throw new LedgerException(
+                        LedgerDefect.UNKNOWN_STREAM,
+                        "writer " + writer.id() + " has the unknown stream " + writer.stream());
             }
             if (writerIndexes.put(writer.id(), histories.size()) != null) {
-                throw new LedgerException("the writer " + writer.id() + " is named twice");
+                throw new LedgerException(LedgerDefect.DUPLICATE_NAME, "the writer " + writer.id() + " is named twice");
             }
             histories.add(new WriterHistory(writer.id(), streams.indexOf(writer.stream())));
         }
@@ -66,18 +68,22 @@ public final class LedgerIndex {
     private void addSent(LedgerEntry.Sent sent) throws LedgerException {
         int writer = writerIndex(sent.writer());
         if (writer < 0) {
-            throw new LedgerException("there is no writer " + sent.writer() + " in the header");
+            throw new LedgerException(
+                    LedgerDefect.UNKNOWN_WRITER, "there is no writer " + sent.writer() + " in the header");
         }
         WriterHistory history = histories.get(writer);
         if (sent instanceof LedgerEntry.Ack ack && !streamOf(history).equals(ack.stream())) {
-            throw new LedgerException("writer " + ack.writer() + " does not send to the stream " + ack.stream());
+            throw new LedgerException(
+                    LedgerDefect.WRONG_STREAM,
+                    "writer " + ack.writer() + " does not send to the stream " + ack.stream());
         }
         history.add(sent);
     }
 
     private void addDelivery(LedgerEntry.Consumed delivery) throws LedgerException {
         if (header.streams().stream().noneMatch(stream -> stream.name().equals(delivery.stream()))) {
-            throw new LedgerException("there is no stream " + delivery.stream() + " in the header");
+            throw new LedgerException(
+                    LedgerDefect.UNKNOWN_STREAM, "there is no stream " + delivery.stream() + " in the header");
         }
         int writer = writerIndex(delivery.writer());
         if (writer >= 0 && streamOf(histories.get(writer)).equals(delivery.stream())) {

@@ -109,6 +109,7 @@ final class WriterHistory {
         }
         if (!hasMessage(sent.counter())) {
             throw new LedgerException(
+                    LedgerDefect.COUNTER_SKIPPED,
                     "writer " + writer + " has no message " + sent.counter() + " yet, its last is " + size());
         }
         Message message = message(sent.counter());

@@ -77,7 +77,9 @@ public record LabSpec(
     /** Computes a new lab in a directory, or recomputes an existing one from its secrets and its network. */
     Compiled compile(Path directory, String password, String leafKey, @Nullable String network)
             throws LocalServerException {
-        var notes = new ArrayList<>(LabTopology.describeOmissions(topology, networking(network)));
+        var notes = new ArrayList<>(LabTopology.findOmissions(topology, networking(network)).stream()
+                .map(LabOmission::note)
+                .toList());
         return compile(directory, password, leafKey, network, chooseLayout(network, notes), notes);
     }
 

@@ -57,10 +57,10 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
             include log_file logfile pid_file pidfile ports_file_dir syslog remote_syslog prof_port http http_port https
             https_port monitor_port client_advertise""".split("\\s+"));
 
-    /** The extra settings that cannot work in a lab, each with the note that explains it. */
-    private static final Map<String, String> UNSUPPORTED_SETTINGS = new TreeMap<>(Map.of(
-            "mqtt", "MQTT is left out: all servers run on one machine, and would listen on the same port.",
-            "authorization", "`authorization` is left out: the lab has logins of its own."));
+    /** The extra settings that cannot work in a lab, by name. */
+    private static final Map<String, LabOmission> UNSUPPORTED_SETTINGS = new TreeMap<>(Map.of(
+            "mqtt", LabOmission.MQTT,
+            "authorization", LabOmission.AUTHORIZATION));
 
     /** The lab's user may do everything, whatever the default permissions of an account say. */
     private static final Permissions ALL_PERMISSIONS = new Permissions(
@@ -78,37 +78,36 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         return new LabTopology(layout, stores, leafKey).adaptTopology(topology);
     }
 
-    /** Describes what the lab of a topology omits, one sentence each. */
-    static List<String> describeOmissions(ResolvedTopology topology, Networking networking) {
+    /** Returns what the lab of a topology omits. */
+    static List<LabOmission> findOmissions(ResolvedTopology topology, Networking networking) {
         boolean useNamespaces = networking == Networking.NAMESPACES;
-        var notes = new ArrayList<String>();
+        var omissions = new ArrayList<LabOmission>();
         List<ClusterModel> clusters = topology.clusters();
         if (clusters.stream().anyMatch(LabTopology::losesTls)) {
-            notes.add("TLS is left out, except for routes whose certificates are here and valid for 127.0.0.1.");
+            omissions.add(LabOmission.TLS);
         }
         if (useNamespaces && clusters.stream().anyMatch(c -> c.gateway() != null)) {
-            notes.add("Gateways are left out: they do not lead out of `--netns`.");
+            omissions.add(LabOmission.GATEWAYS_IN_NAMESPACES);
         } else if (clusters.stream().anyMatch(c -> c.gateway() != null && localGateway(c) == null)) {
-            notes.add("Gateways are left out: only those without TLS to addresses of this machine, as to another lab,"
-                    + " are part of a lab.");
+            omissions.add(LabOmission.REMOTE_GATEWAYS);
         }
         if (clusters.stream().anyMatch(c -> c.access().operator() != null)) {
-            notes.add("The operator and its resolver are left out: the accounts with streams log in with a password.");
+            omissions.add(LabOmission.OPERATOR);
         }
         List<ServerModel> servers = clusters.stream().flatMap(ClusterModel::all).toList();
-        UNSUPPORTED_SETTINGS.forEach((name, reason) -> {
+        UNSUPPORTED_SETTINGS.forEach((name, omission) -> {
             if (servers.stream().anyMatch(s -> s.extra().get(name) != null)) {
-                notes.add(reason);
+                omissions.add(omission);
             }
         });
         if (servers.stream().anyMatch(s -> RouteAuthorization.of(s) != null)) {
-            notes.add("The login of routes is left out: the lab listens on this machine only.");
+            omissions.add(LabOmission.ROUTE_LOGIN);
         }
         if (clusters.stream().anyMatch(c -> !c.access().hubs().isEmpty())
                 || servers.stream().anyMatch(LabTopology::hasExtraLeafRemotes)) {
-            notes.add("Leaf connections to other clusters are left out: those are not part of the lab.");
+            omissions.add(LabOmission.LEAF_REMOTES);
         }
-        return notes;
+        return omissions;
     }
 
     private static Setting.Block retainedSettings(Setting.Block extra) {

@@ -79,7 +79,9 @@ final class StreamArchiveTest {
         tar.write(new byte[1024]);
 
         assertThatThrownBy(() -> check(uncompressedS2(tar.toByteArray())))
-                .hasMessage("is not complete: the server that wrote it reported an error");
+                .isInstanceOfSatisfying(
+                        DamagedArchiveException.class,
+                        e -> assertThat(e.damage()).isEqualTo(ArchiveDamage.SERVER_ERROR));
     }
 
     @Test
@@ -116,7 +118,9 @@ final class StreamArchiveTest {
                 .isEqualTo(ArchiveFormat.TAR);
         tar.write(tarEntry("more.inf", "{}"));
         assertThatThrownBy(() -> check(uncompressedS2(tar.toByteArray())))
-                .hasMessage("is not what a nats-server writes");
+                .isInstanceOfSatisfying(
+                        DamagedArchiveException.class,
+                        e -> assertThat(e.damage()).isEqualTo(ArchiveDamage.MALFORMED));
     }
 
     private static byte[] decompress(byte[] all) throws IOException, DamagedArchiveException {

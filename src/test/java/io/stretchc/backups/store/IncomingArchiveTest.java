@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.backups.archive.ArchiveContents;
+import io.stretchc.backups.archive.ArchiveDamage;
 import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.manifest.ArchiveFormat;
 import io.stretchc.platform.system.FileHash;
@@ -58,7 +59,10 @@ final class IncomingArchiveTest {
             assertThatThrownBy(arrival::finish).isInstanceOf(DamagedArchiveException.class);
         }
         try (var arrival = new IncomingArchive(home.resolve("empty"), 2, bytes -> {})) {
-            assertThatThrownBy(arrival::finish).hasMessage("is empty");
+            assertThatThrownBy(arrival::finish)
+                    .isInstanceOfSatisfying(
+                            DamagedArchiveException.class,
+                            e -> assertThat(e.damage()).isEqualTo(ArchiveDamage.EMPTY));
         }
     }
 
@@ -71,7 +75,7 @@ final class IncomingArchiveTest {
             byte[] other = archive.clone();
             other[archive.length / 2] ^= 1;
             Files.write(path, other);
-            assertThatThrownBy(incoming::finish).isInstanceOf(IOException.class).hasMessageContaining("does not hold");
+            assertThatThrownBy(incoming::finish).isInstanceOf(IncomingArchive.ReadBackException.class);
         }
     }
 

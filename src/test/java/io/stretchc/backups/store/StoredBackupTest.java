@@ -1,7 +1,7 @@
 package io.stretchc.backups.store;
 
+import static io.stretchc.binary.FailureAssertions.assertFailsWith;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.FileHash;
@@ -24,7 +24,7 @@ class StoredBackupTest {
     @TempDir
     private Path home = Path.of("");
 
-    private StoredBackup createBackup = new StoredBackup(home);
+    private StoredBackup backup = new StoredBackup(home);
     private Path file = Path.of("");
     private Path archive = Path.of("");
     private Path manifest = Path.of("");
@@ -41,20 +41,20 @@ class StoredBackupTest {
                             settings)
                     .backUp(target, more -> {});
         }
-        createBackup = new StoredBackup(home.resolve("APP/foo"));
-        file = createBackup.directory().resolve(StoredBackup.BACKUP_JSON);
-        archive = createBackup.directory().resolve("stream.arc.s2");
-        manifest = createBackup.directory().resolve(StoredBackup.MANIFEST);
+        backup = new StoredBackup(home.resolve("APP/foo"));
+        file = backup.directory().resolve(StoredBackup.BACKUP_JSON);
+        archive = backup.directory().resolve("stream.arc.s2");
+        manifest = backup.directory().resolve(StoredBackup.MANIFEST);
     }
 
     @Test
     void intactBackupIsVerified() throws Exception {
-        StoredBackup.Verified verified = createBackup.verify();
+        StoredBackup.Verified verified = backup.verify();
 
-        assertThat(createBackup.exists()).isTrue();
+        assertThat(backup.exists()).isTrue();
         assertThat(verified.contents().messages()).isEqualTo(40);
         assertThat(verified.sha256()).isEqualTo(FileHash.of(archive));
-        assertThat(createBackup.isIntact(verified.manifest().orElseThrow())).isTrue();
+        assertThat(backup.isIntact(verified.manifest().orElseThrow())).isTrue();
     }
 
     /** The nats CLI writes no manifest. */
@@ -62,16 +62,16 @@ class StoredBackupTest {
     void backupWithoutManifestIsVerified() throws Exception {
         Files.delete(manifest);
 
-        assertThat(createBackup.verify().manifest()).isEmpty();
+        assertThat(backup.verify().manifest()).isEmpty();
     }
 
     @Test
     void truncatedArchiveIsRejectedWithOrWithoutManifest() throws Exception {
         Files.write(archive, Arrays.copyOf(FakeAccounts.ARCHIVE, 200));
 
-        assertRejected("stream.arc.s2", "200 bytes");
+        assertRejected(BackupDefect.WRONG_SIZE, "stream.arc.s2", "200");
         Files.delete(manifest);
-        assertRejected("stream.arc.s2");
+        assertRejected(BackupDefect.DAMAGED_ARCHIVE, "stream.arc.s2");
     }
 
     @Test
@@ -80,38 +80,38 @@ class StoredBackupTest {
         changed[changed.length / 2] ^= 1;
         Files.write(archive, changed);
 
-        assertRejected("stream.arc.s2", "SHA-256");
+        assertRejected(BackupDefect.WRONG_CHECKSUM, "stream.arc.s2");
     }
 
     @Test
     void modifiedConfigurationIsRejectedByChecksum() throws Exception {
         Files.writeString(file, Files.readString(file).replace("\"num_replicas\": 3", "\"num_replicas\": 1"));
 
-        assertRejected("backup.json", "SHA-256");
+        assertRejected(BackupDefect.WRONG_CHECKSUM, "backup.json");
     }
 
     @Test
     void missingFileIsNamedInTheError() throws Exception {
         Files.move(archive, home.resolve("archive"));
-        assertRejected("stream.arc.s2");
+        assertRejected(BackupDefect.NO_ARCHIVE, "stream.arc.s2");
         Files.move(home.resolve("archive"), archive);
 
         Files.delete(file);
-        assertRejected("backup.json");
+        assertRejected(BackupDefect.NO_BACKUP_JSON, "backup.json");
     }
 
     @Test
     void backupWithTwoArchivesIsRejected() throws Exception {
-        Files.write(createBackup.directory().resolve("stream.tar.s2"), FakeAccounts.ARCHIVE);
+        Files.write(backup.directory().resolve("stream.tar.s2"), FakeAccounts.ARCHIVE);
 
-        assertRejected("two archives");
+        assertRejected(BackupDefect.TWO_ARCHIVES);
     }
 
     @Test
     void editedManifestIsRejected() throws Exception {
         Files.writeString(manifest, Files.readString(manifest).replace("\"messages\" : 40", "\"messages\" : 41"));
 
-        assertRejected("stretchc.json");
+        assertRejected(BackupDefect.DAMAGED_MANIFEST, "stretchc.json");
     }
 
     @Test
@@ -123,7 +123,7 @@ class StoredBackupTest {
                         .replace("\"messages\": 40", "\"messages\": 99")
                         .replace("\"last_seq\": 40", "\"last_seq\": 99"));
 
-        assertRejected("40", "99");
+        assertRejected(BackupDefect.MESSAGES_MISSING, "40", "99");
     }
 
     @Test
@@ -131,7 +131,7 @@ class StoredBackupTest {
         Files.delete(manifest);
         for (String text : new String[] {"", "[]", "{\"config\":{}}", "{\"config\":{\"name\":\"foo\"}}"}) {
             Files.writeString(file, text);
-            assertRejected("backup.json");
+            assertRejected(BackupDefect.MALFORMED_BACKUP_JSON, "backup.json");
         }
     }
 
@@ -142,7 +142,7 @@ class StoredBackupTest {
         Files.createSymbolicLink(archive, home.resolve("archive"));
         Files.delete(manifest);
 
-        assertRejected("no archive");
+        assertRejected(BackupDefect.NO_ARCHIVE);
     }
 
     @Test
@@ -151,11 +151,11 @@ class StoredBackupTest {
                 .isFalse();
     }
 
-    private void assertRejected(String... fragments) {
-        assertThatThrownBy(createBackup::verify)
+    private void assertRejected(BackupDefect defect, String... namedValues) {
+        assertFailsWith(defect, backup::verify)
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining(createBackup.directory().toString())
-                .message()
-                .contains(fragments);
+                .hasMessageContaining(backup.directory().toString())
+                .satisfies(failure -> assertThat(namedValues)
+                        .allMatch(value -> String.valueOf(failure.getMessage()).contains(value)));
     }
 }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Drills;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.render.HtmlPlanTest;
 import io.stretchc.render.Screen;
 import java.io.StringReader;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -22,20 +25,27 @@ class HtmlDrillTest {
         String page = HtmlDrill.render(
                 Drills.report(DrillReport.Outcome.GUARANTEE_VIOLATED, HOSTILE), HtmlPlanTest.template("drill"));
 
+        golden("drill-page.txt").assertMatches(visibleText(page));
         assertThat(page)
-                .contains(
-                        "broken",
-                        "arbiter",
-                        "killed at every step",
-                        "acknowledged messages lost, sent within 0.9 s",
-                        "await-leader",
-                        "<td>done</td>",
-                        "<td>already holds</td>")
-                .doesNotContain("<td>called</td>")
+                .contains("arbiter", "await-leader", "0.9 s")
                 .contains("&lt;script&gt;alert(1)&lt;/script&gt;{{ 7*7 }}")
                 .doesNotContain("<script")
                 .doesNotContain("\u202e")
                 .doesNotContainPattern(" (src|href|style|on[a-z]+)=");
+    }
+
+    /** Returns the text of a page without styles and markup, one line per element. */
+    private static String visibleText(String page) {
+        return page.replaceAll("(?s)<style.*?</style>", "")
+                .replaceAll("<[^>]*>", "\n")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static GoldenFile golden(String name) {
+        return new GoldenFile(Path.of("src/test/golden/lab", name));
     }
 
     @Test
@@ -60,8 +70,7 @@ class HtmlDrillTest {
     void textTableAndJsonShowTheSameFigures() {
         DrillReport report = Drills.report(DrillReport.Outcome.PASSED, "STRETCH");
 
-        assertThat(DrillText.of(report, Screen.FILE))
-                .contains("STRETCH, nats-server 2.10.27, recover without us: passed.", "14.1 s", "420 ms");
+        golden("drill-report.txt").assertMatches(DrillText.of(report, Screen.FILE));
         assertThat(DrillText.table(List.of(report), Screen.FILE)).contains("2.10.27", "14.1 s", "420 ms");
         assertThat(DrillView.json(report))
                 .contains("\"outcome\" : \"passed\"", "\"lost_though_held\" : 0", "\"total\" : 14.1");

@@ -109,7 +109,7 @@ class LedgerCodecTest {
 
         assertThatThrownBy(() -> read(String.join("\n", lines)))
                 .isInstanceOf(LedgerException.class)
-                .hasMessageStartingWith("Line 4 ");
+                .hasMessageMatching("\\D*4\\b.*"); // the first number in the message
     }
 
     @ParameterizedTest

@@ -361,12 +361,17 @@ class AuditTest {
         var run = new Ledgers(StreamKind.LOG).acked("w1", 1, 4);
 
         assertThatThrownBy(() -> run.ledger.add(new LedgerEntry.Attempt(1, "w1", 6)))
-                .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("has no message 6 yet");
+                .hasMessageContaining("6")
+                .isInstanceOfSatisfying(
+                        LedgerException.class, e -> assertThat(e.defect()).isEqualTo(LedgerDefect.COUNTER_SKIPPED));
         assertThatThrownBy(() -> run.ledger.add(new LedgerEntry.Ack(1, "w7", 1, Ledgers.STREAM, 1, false)))
-                .hasMessageContaining("no writer w7");
+                .hasMessageContaining("w7")
+                .isInstanceOfSatisfying(
+                        LedgerException.class, e -> assertThat(e.defect()).isEqualTo(LedgerDefect.UNKNOWN_WRITER));
         assertThatThrownBy(() -> run.ledger.add(new LedgerEntry.Ack(1, "w1", 1, "OTHER", 1, false)))
-                .hasMessageContaining("does not send to the stream OTHER");
+                .hasMessageContaining("OTHER")
+                .isInstanceOfSatisfying(
+                        LedgerException.class, e -> assertThat(e.defect()).isEqualTo(LedgerDefect.WRONG_STREAM));
     }
 
     private static void assertLost(StreamAudit audit, LossPosition where, String... intervals) {

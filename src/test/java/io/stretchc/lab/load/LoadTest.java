@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class LoadTest {
         assertThat(report.connections()).extracting(m -> m.server()).containsExactly("emea_1", "us_1");
     }
 
+    @Tag("exhaustive")
     @Test
     void valuesOfAKeyAreStoredInOrderDespiteRetries() throws Exception {
         var transport = new ScriptedTransport(StreamKind.LATEST, n -> n % 3 == 0 ? Reply.REFUSED : Reply.STORED);
@@ -69,6 +71,7 @@ class LoadTest {
         assertThat(last).hasSizeGreaterThan(16);
     }
 
+    @Tag("exhaustive")
     @Test
     void messagesInFlightAreLimitedWhileAStreamRefusesAll() throws Exception {
         var transport = new ScriptedTransport(StreamKind.LOG, n -> Reply.REFUSED);

@@ -108,12 +108,10 @@ class LabTopologyTest {
 
         assertThat(lab(here).backbone().gateway()).isEqualTo(here.backbone().gateway());
         assertThat(lab(elsewhere).backbone().gateway()).isNull();
-        assertThat(LabTopology.describeOmissions(here, Networking.LOOPBACK))
-                .noneMatch(note -> note.startsWith("Gateways"));
-        assertThat(LabTopology.describeOmissions(here, Networking.NAMESPACES))
-                .anyMatch(note -> note.startsWith("Gateways are left out"));
-        assertThat(LabTopology.describeOmissions(elsewhere, Networking.LOOPBACK))
-                .anyMatch(note -> note.startsWith("Gateways are left out"));
+        assertThat(LabTopology.findOmissions(here, Networking.LOOPBACK))
+                .doesNotContain(LabOmission.GATEWAYS_IN_NAMESPACES, LabOmission.REMOTE_GATEWAYS);
+        assertThat(LabTopology.findOmissions(here, Networking.NAMESPACES)).contains(LabOmission.GATEWAYS_IN_NAMESPACES);
+        assertThat(LabTopology.findOmissions(elsewhere, Networking.LOOPBACK)).contains(LabOmission.REMOTE_GATEWAYS);
     }
 
     @Test
@@ -121,8 +119,7 @@ class LabTopologyTest {
         ResolvedTopology topology = Topologies.resolve(
                 Topologies.STRETCH.replace("defaults:\n", "defaults:\n  extra: { mqtt: { port: 1883 } }\n"));
 
-        assertThat(LabTopology.describeOmissions(topology, Networking.LOOPBACK))
-                .anyMatch(note -> note.startsWith("MQTT is left out"));
+        assertThat(LabTopology.findOmissions(topology, Networking.LOOPBACK)).contains(LabOmission.MQTT);
         assertThat(new ConfigCompiler(Topologies.templates())
                         .compile(lab(topology)).stream().map(ConfigFile::text))
                 .noneMatch(t -> t.contains("mqtt"));

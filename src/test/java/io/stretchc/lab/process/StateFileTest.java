@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.language.diag.StretchcException.Kind;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -124,8 +125,9 @@ class StateFileTest {
         Files.writeString(path, text);
 
         assertThatThrownBy(() -> new StateFile(path).read())
-                .isInstanceOf(LocalServerException.class)
-                .hasMessageContaining("is not usable")
+                .isInstanceOfSatisfying(
+                        LocalServerException.class, e -> assertThat(e.kind()).isEqualTo(Kind.REFUSED))
+                .hasMessageContaining(path.toString())
                 .hasMessageContaining("stretchc lab down --lab");
     }
 
@@ -135,7 +137,11 @@ class StateFileTest {
         var name = new LabName("a");
         try (var lock = home.lock(name)) {
             assertThat(lock).isNotNull();
-            assertThatThrownBy(() -> home.lock(name)).hasMessageContaining("Another command is changing the lab `a`");
+            assertThatThrownBy(() -> home.lock(name))
+                    .isInstanceOfSatisfying(
+                            LocalServerException.class,
+                            e -> assertThat(e.kind()).isEqualTo(Kind.REFUSED))
+                    .hasMessageContaining("`a`");
         }
         home.lock(name).close();
     }
@@ -148,6 +154,8 @@ class StateFileTest {
         assertThat(targets.servers(List.of(" us_1 ,", "us_1"))).hasSize(1);
         assertThat(targets.serversAndStandbys(List.of("STRETCH"))).hasSize(1);
         assertThatThrownBy(() -> targets.servers(List.of("eu")))
-                .hasMessageContaining("no server or site `eu`; it has `us`, `us_1`.");
+                .isInstanceOfSatisfying(
+                        LocalServerException.class, e -> assertThat(e.kind()).isEqualTo(Kind.USAGE))
+                .hasMessageContainingAll("`eu`", "`us`", "`us_1`");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.lab.ledger.Audit;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.LedgerEntry;
@@ -14,6 +15,7 @@ import io.stretchc.lab.ledger.ReplicaContent;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.ledger.StreamReplicas;
 import io.stretchc.render.Screen;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,23 +25,7 @@ import org.junit.jupiter.api.Test;
 class AuditRenderingTest {
     @Test
     void textListsLostMessagesAndDivergedReplicas() throws Exception {
-        assertThat(AuditText.of(report(), Screen.FILE)).isEqualTo("""
-                4 acknowledged messages are lost; a promise was broken.
-
-                stream   sent  acked  read  lost  twice  recovered  unknown  refusals  no ack for
-                LOAD_R3  7     6      3     4     0      1          0        0         1.00 s
-
-                LOAD_R3 (emea_1: 6; us_1, leader: 3)
-                  lost, prefix: 3 messages: w1:1-3
-                  lost, middle: 1 message: w1:5
-                  RPO: 4 messages, 4.1 s (from the sending of the first lost message to the ack of the last)
-                  `emea_1` still has 4 of the lost messages
-                  `emea_1` has diverged from the leader `us_1` at 6 sequences; the first is 1: the leader has w1:4, it has w1:1
-                  the ack floor of `LOAD` went back from 6 to 3
-                  not read: `us_2`: offline
-
-                At 0.0 s the writers of `us` connected to `emea_1` in another site
-                """);
+        golden("audit-lost.txt").assertMatches(AuditText.of(report(), Screen.FILE));
     }
 
     @Test
@@ -61,16 +47,15 @@ class AuditRenderingTest {
         ledger.add(new LedgerEntry.AckFloor(3, "LOAD_R3", "LOAD", 2));
         ledger.add(new LedgerEntry.End(4));
 
-        assertThat(AuditText.of(
-                        report(ledger, replica(ledger, "us_1", 1, 2, 2, 9), replica(ledger, "us_2", 2, 1), 1),
-                        Screen.FILE))
-                .startsWith("0 acknowledged messages are lost, but a promise was broken: 1 message stored twice,"
-                        + " 1 replica differs from its leader, 1 ack floor went back,"
-                        + " 1 message unknown to the ledger.\n")
-                .contains("LOAD_R3  2     2      2     0     1      0          0        2");
-        assertThat(AuditText.of(report(ledger, replica(ledger, "us_1"), replica(ledger, "us_2"), 2), Screen.FILE))
-                .startsWith("No message of the load `run1` is in any of its streams: perhaps this is another"
-                        + " cluster or account.\n2 acknowledged messages are lost; a promise was broken.\n");
+        AuditReport violated = report(ledger, replica(ledger, "us_1", 1, 2, 2, 9), replica(ledger, "us_2", 2, 1), 1);
+        AuditReport empty = report(ledger, replica(ledger, "us_1"), replica(ledger, "us_2"), 2);
+
+        golden("audit-violations.txt")
+                .assertMatches(AuditText.of(violated, Screen.FILE) + "\n" + AuditText.of(empty, Screen.FILE));
+    }
+
+    private static GoldenFile golden(String name) {
+        return new GoldenFile(Path.of("src/test/golden/lab", name));
     }
 
     private static AuditReport report(LedgerIndex ledger, ReplicaContent leader, ReplicaContent other, long floor) {

@@ -9,10 +9,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /** Describes an I/O or network exception as a clause for a message. */
-final class FailureReason {
-    private FailureReason() {}
+final class IoFailures {
+    private IoFailures() {}
 
-    static String of(Throwable failure) {
+    static String describe(Throwable failure) {
         if (failure instanceof UnresolvedAddressException || failure instanceof UnknownHostException) {
             return "the host name cannot be resolved";
         }
@@ -27,7 +27,7 @@ final class FailureReason {
         }
         String message = failure.getMessage();
         if (message == null || message.isBlank()) {
-            return failure.getCause() == null ? failure.getClass().getSimpleName() : of(failure.getCause());
+            return failure.getCause() == null ? failure.getClass().getSimpleName() : describe(failure.getCause());
         }
         return Messages.sanitizeSentence(message);
     }
