@@ -2,6 +2,7 @@ package io.stretchc.application.drill;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.WaitIndicator;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.drill.report.Stage;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,9 +26,6 @@ final class DrillShell {
     private static final int MAX_KEPT_LINES = 12;
     private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
-    /** Begins the progress lines that a command prints when its output is not a terminal. */
-    private static final String PROGRESS_PREFIX = "waiting: ";
 
     private final Console console;
     private final CommandLineProgram program;
@@ -64,7 +63,7 @@ final class DrillShell {
             List<String> lines = (out + "\n" + err)
                     .lines()
                     .map(String::strip)
-                    .filter(line -> !line.isEmpty() && !line.startsWith(PROGRESS_PREFIX))
+                    .filter(line -> !line.isEmpty() && !line.startsWith(WaitIndicator.PROGRESS_PREFIX))
                     .toList();
             return lines.subList(Math.max(0, lines.size() - MAX_KEPT_LINES), lines.size());
         }
@@ -124,7 +123,8 @@ final class DrillShell {
             if (lines.isEmpty()) {
                 return formatCommand(arguments);
             }
-            return lines.get(lines.size() - 1).replaceFirst("^ *(" + PROGRESS_PREFIX + ")?", "");
+            return lines.get(lines.size() - 1)
+                    .replaceFirst("^ *(" + Pattern.quote(WaitIndicator.PROGRESS_PREFIX) + ")?", "");
         });
     }
 
