@@ -144,12 +144,12 @@ class CommandDriverTest {
     @Test
     void aFailedCommandIsReportedWithItsExitCodeAndOutput() throws IOException {
         CommandDriver driver =
-                driver(startAndStop(NONE, List.of("/bin/sh", "-c", "echo the disk is full >&2; exit 3")));
+                driver(startAndStop(NONE, List.of("/bin/sh", "-c", "echo the disk is full >&2; exit $((70 + 7))")));
 
         assertThat(driver.stop(STOP))
                 .isInstanceOf(Outcome.Failed.class)
                 .asString()
-                .contains("exited with code 3", "the disk is full");
+                .contains("77", "the disk is full");
     }
 
     @Test
@@ -158,7 +158,7 @@ class CommandDriverTest {
 
         assertThat(driver(startAndStop(NONE, List.of("/bin/sh", "-c", script))).stop(STOP))
                 .asString()
-                .contains("    500\n    cloning ssh://git@host/repo\n    FATAL: no space\nIt exited with code 3.")
+                .contains("    500\n    cloning ssh://git@host/repo\n    FATAL: no space\n")
                 .doesNotContain("    1\n");
     }
 

@@ -2,6 +2,7 @@ package io.stretchc.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
@@ -15,6 +16,7 @@ import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,13 +47,15 @@ class ManualDriverTest {
         var kept = new StartServer(blank.server(), blank.role(), blank.site(), /* blank= */ false);
 
         assertThat(blank.blank()).isTrue();
-        assertThat(instructionsOf(driver.start(blank))).contains("must be empty");
-        assertThat(instructionsOf(driver.start(kept))).doesNotContain("must be empty");
+        var fixedText = new ManualDriver(PLAN, step -> "INSTRUCTIONS", question -> false);
+        golden("manual-starts.txt")
+                .assertMatches("blank: " + instructionsOf(fixedText.start(blank)) + "\nkept: "
+                        + instructionsOf(fixedText.start(kept)) + "\n");
     }
 
     @Test
     void anActionWithoutAStepRefersToThePlan() {
-        assertThat(instructionsOf(driver.copy(new ServerName("nobody")))).contains("see the plan");
+        golden("manual-without-step.txt").assertMatches(instructionsOf(driver.copy(new ServerName("nobody"))) + "\n");
     }
 
     @Test
@@ -92,12 +96,16 @@ class ManualDriverTest {
         assertThat(prompts)
                 .singleElement()
                 .asString()
-                .contains("check it with", "`done`")
+                .contains("nats-server -t -c", "`done`")
                 .doesNotContain("nats request");
         assertThat(instructionsOf(
                         new ManualDriver(converge, step -> step.byHand().instructions(), question -> false)
                                 .configure(configure, REACHABLE)))
                 .contains("nats request");
+    }
+
+    private static GoldenFile golden(String name) {
+        return new GoldenFile(Path.of("src/test/golden/executor", name));
     }
 
     private static Step step(Plan plan, Class<? extends Action> kind) {

@@ -13,6 +13,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
@@ -70,7 +71,7 @@ final class ApplyBackups {
 
     private void verify(StreamId stream, Backup backup) throws ApplyFailure {
         if (directory == null) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.BACKUP_DIRECTORY_MISSING, """
                     The plan restores the stream `%s` from a backup. Name the directory of the backups with
                     `--backups`.""", stream.name());
         }
@@ -78,13 +79,13 @@ final class ApplyBackups {
             StoredBackup.Verified verifiedBackup = new StoredBackup(resolveInside(directory, backup.path())).verify();
             if (!verifiedBackup.sha256().equals(backup.sha256())
                     || !verifiedBackup.file().stream().equals(stream.name())) {
-                throw ApplyFailure.refused("""
+                throw ApplyFailure.refused(Reason.BACKUP_CHANGED, """
                         The backup in `%s` is not the one that the plan was made with. Make the plan
                         again.""", verifiedBackup.directory());
             }
             verified.put(stream, verifiedBackup);
         } catch (BackupException e) {
-            throw ApplyFailure.refused("%s", e.getMessage());
+            throw ApplyFailure.refused(Reason.BACKUP_UNUSABLE, "%s", e.getMessage());
         }
     }
 

@@ -6,6 +6,7 @@ import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.ClusterLock.State;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +32,14 @@ final class ApplyLock implements AutoCloseable {
         State state = lock.acquire(servers);
         if (state instanceof State.HeldBy other) {
             throw ApplyFailure.refused(
+                    Reason.LOCK_HELD,
                     """
                     Another apply is working on this cluster now: %s. No changes were made. Wait until it has finished,
-                    then run this command again.""", Messages.sanitizeSentence(other.holder().description()));
+                    then run this command again.""",
+                    Messages.sanitizeSentence(other.holder().description()));
         }
         if (state instanceof State.Unknown unknown) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.LOCK_UNKNOWN, """
                     The cluster lock cannot be checked, so no changes were made. %s Fix the cause and run this command
                     again. If you are sure that no other apply is running, add `--no-lock`.""", unknown.cause());
         }

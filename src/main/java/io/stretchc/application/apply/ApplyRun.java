@@ -24,6 +24,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
@@ -167,7 +168,7 @@ public final class ApplyRun {
             }
             return code;
         } catch (LocalServerException e) {
-            throw ApplyFailure.stopped("%s", e.getMessage());
+            throw ApplyFailure.stopped(Reason.LAB_FAILED, "%s", e.getMessage());
         }
     }
 
@@ -203,7 +204,7 @@ public final class ApplyRun {
         }
         Optional<String> refusal = splitBrain.findRefusal(snapshot);
         if (refusal.isPresent()) {
-            throw ApplyFailure.refused("%s", refusal.get());
+            throw ApplyFailure.refused(Reason.SPLIT_BRAIN, "%s", refusal.get());
         }
         return snapshot;
     }
@@ -282,7 +283,7 @@ public final class ApplyRun {
     private void refuseIfLostServerResponds(LostServerCheck lostServers, ClusterSnapshot snapshot) throws ApplyFailure {
         Optional<String> alive = lostServers.findRefusal(plan, snapshot);
         if (alive.isPresent()) {
-            throw ApplyFailure.refused("%s", alive.get());
+            throw ApplyFailure.refused(Reason.LOST_SERVER_RESPONDS, "%s", alive.get());
         }
     }
 
@@ -328,7 +329,7 @@ public final class ApplyRun {
                     console.clock().now(), null, e.getMessage(), ExitCode.of(e).number()));
             throw e;
         } catch (RecorderFault e) {
-            throw ApplyFailure.stopped("""
+            throw ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
                     %s Everything that was done is in the journal. Fix the cause, then run apply again: it continues where
                     it stopped.""", e.getMessage());
         } finally {
@@ -363,7 +364,7 @@ public final class ApplyRun {
             }
         } catch (RecorderFault e) {
             if (isResumed) {
-                throw ApplyFailure.stopped("""
+                throw ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
                         %s Nothing more was done. Free some space, then run apply again: it continues where it
                         stopped.""", e.getMessage());
             }
@@ -424,6 +425,7 @@ public final class ApplyRun {
                 .toList();
         if (!missing.isEmpty()) {
             throw ApplyFailure.refused(
+                    Reason.CREDENTIALS_MISSING,
                     "No changes were made: the plan changes streams of accounts whose credentials are missing.%s",
                     missing.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
         }

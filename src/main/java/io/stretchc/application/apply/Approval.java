@@ -7,6 +7,7 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.steps.Step;
@@ -28,7 +29,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     /** Refuses an approval that names another plan. */
     void checkId() throws ApplyFailure {
         if (options.approve() != null && !matchesPlanId(options.approve())) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.APPROVAL_OF_OTHER_PLAN, """
                     The approval names the id `%s`, but the id of this plan is %s. Read the plan with `stretchc show`,
                     then approve its id with at least its first %s digits.""", options.approve(), planId, MIN_ID_DIGITS);
         }
@@ -39,7 +40,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         checkId();
         for (SiteName site : options.attested()) {
             if (!plan.sitesToAttest().isEmpty() && !plan.sitesToAttest().contains(site)) {
-                throw ApplyFailure.refused("""
+                throw ApplyFailure.refused(Reason.ATTESTATION_OF_OTHER_SITE, """
                         The plan needs no attestation that the site `%s` is lost; it needs one for
                         %s.""", site, plan.sitesToAttest());
             }
@@ -93,7 +94,10 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
                     Messages.format("How do you know that `%s` is down? The journal records this:", site) + " ");
         }
         if (reason.isBlank()) {
-            throw ApplyFailure.refused("Declaring the site `%s` lost needs a reason. Nothing was done.", site);
+            throw ApplyFailure.refused(
+                    Reason.ATTESTATION_WITHOUT_REASON,
+                    "Declaring the site `%s` lost needs a reason. Nothing was done.",
+                    site);
         }
         return reason;
     }
@@ -122,7 +126,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     private void askApproval(List<Step> irreversible) throws ApplyFailure {
         if (!canAsk() && options.yes()) {
             StepId first = irreversible.get(0).id();
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.IRREVERSIBLE_STEPS_NEED_ID, """
                     `--yes` does not approve what cannot be undone, and the plan has %s such [step|steps], from `%s` on. Give
                     `--approve %s` when you have read the plan.""", irreversible.size(), first, shortId());
         }
@@ -149,10 +153,11 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
      */
     private void requireAnswer(String expectedAnswer, String question, String refusal) throws ApplyFailure {
         if (!canAsk()) {
-            throw ApplyFailure.refused("%s", refusal);
+            throw ApplyFailure.refused(Reason.CONSENT_MISSING, "%s", refusal);
         }
         if (!console.ask(question + " ").replaceFirst("^sha256:", "").equals(expectedAnswer)) {
-            throw ApplyFailure.refused("The answer was not `%s`. Nothing was done.", expectedAnswer);
+            throw ApplyFailure.refused(
+                    Reason.WRONG_ANSWER, "The answer was not `%s`. Nothing was done.", expectedAnswer);
         }
     }
 

@@ -14,6 +14,7 @@ import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.BackupView;
 import java.nio.file.Path;
@@ -37,7 +38,8 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
             result = new BackupRun(console, directory, PARALLEL_STREAMS, CHUNK_BYTES, WINDOW_BYTES)
                     .backUp(snapshot, accounts, List.of(), List.of());
         } catch (BackupException | CredentialsException e) {
-            throw ApplyFailure.refused("There is no backup, and nothing was done. %s", e.getMessage());
+            throw ApplyFailure.refused(
+                    Reason.BACKUP_FAILED, "There is no backup, and nothing was done. %s", e.getMessage());
         }
         console.err().print(result.renderText());
         requireStreamsWithLeader(result, snapshot, directory);
@@ -70,7 +72,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
                 .map(line -> line.account() + "/" + line.stream())
                 .toList();
         if (!unsaved.isEmpty()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.BACKUP_INCOMPLETE, """
                     No changes were made, because %s could not be backed up; the reasons are above. Fix them and run
                     this command again. To continue with the other backups in %s, leave out
                     `--backup-to`.""", unsaved, DisplayedArgument.quote(directory));

@@ -25,6 +25,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.steps.Step;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ record DriverFactory(
 
     private void refuseOrWarn(String reason) throws ApplyFailure {
         if (!options.dryRun()) {
-            throw ApplyFailure.refused("%s So nothing is done.", reason);
+            throw ApplyFailure.refused(Reason.DRIVER_CANNOT_PERFORM_STEP, "%s So nothing is done.", reason);
         }
         console.say(reason);
     }
@@ -104,9 +105,13 @@ record DriverFactory(
                     + " is older than the topology, so the servers would not get the change.";
             if (!options.dryRun()) {
                 throw ApplyFailure.refused(
+                        Reason.COMPILED_FILES_OUTDATED,
                         """
                         %s Write it anew, then apply again: stretchc compile %s --out
-                        %s""", reason, DisplayedArgument.quote(file), DisplayedArgument.quote(options.out()));
+                        %s""",
+                        reason,
+                        DisplayedArgument.quote(file),
+                        DisplayedArgument.quote(options.out()));
             }
             console.say(reason);
         }
@@ -166,7 +171,7 @@ record DriverFactory(
                 }
             };
         } catch (LocalServerException e) {
-            throw ApplyFailure.refused("%s", e.getMessage());
+            throw ApplyFailure.refused(Reason.DRIVER_UNAVAILABLE, "%s", e.getMessage());
         }
     }
 

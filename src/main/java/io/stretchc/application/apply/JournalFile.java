@@ -13,6 +13,7 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StepId;
 import java.io.IOException;
@@ -121,7 +122,7 @@ public final class JournalFile implements AutoCloseable {
         try {
             Path path = Path.of(name);
             if (Files.exists(path) && !Files.isRegularFile(path)) {
-                throw ApplyFailure.invalid("""
+                throw ApplyFailure.invalid(Reason.JOURNAL_NOT_A_FILE, """
                         The journal `%s` cannot be used: it is not a file. Nothing was done. Name another with
                         `--journal`.""", name);
             }
@@ -155,7 +156,7 @@ public final class JournalFile implements AutoCloseable {
     }
 
     private static AppendOnlyFile lock(Path path, String name) throws IOException, ApplyFailure {
-        return AppendOnlyFile.open(path).orElseThrow(() -> ApplyFailure.refused("""
+        return AppendOnlyFile.open(path).orElseThrow(() -> ApplyFailure.refused(Reason.JOURNAL_IN_USE, """
                         Another apply is using the journal `%s` now. Let it finish, or end it. If it was suspended with
                         Ctrl-Z, `fg` continues it.""", name));
     }
@@ -192,7 +193,8 @@ public final class JournalFile implements AutoCloseable {
     private static JournalCodec.Reading.Good requireValid(String name, JournalCodec.Reading reading)
             throws ApplyFailure {
         if (reading instanceof JournalCodec.Reading.Bad bad) {
-            throw ApplyFailure.invalid("The journal `%s` cannot be used. %s %s", name, bad.reason(), bad.remedy());
+            throw ApplyFailure.invalid(
+                    Reason.JOURNAL_INVALID, "The journal `%s` cannot be used. %s %s", name, bad.reason(), bad.remedy());
         }
         return (JournalCodec.Reading.Good) reading;
     }

@@ -23,7 +23,11 @@ import java.util.stream.Stream;
  * credentials of the {@code nats} CLI.
  */
 record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cluster) {
-    /** The plan's explanation of {@code OUT/}, which is dropped together with the placeholder. */
+    /**
+     * The plan's explanation of {@code OUT/}, which is dropped together with the placeholder. A plan file stores
+     * instructions only as text, so it has to be cut out. Saved plans contain this wording: when it changes, the former
+     * one must still be recognised.
+     */
     private static final Pattern OUT_EXPLANATION =
             Pattern.compile(", where OUT is the output directory of `stretchc compile`( or `stretchc arbiter`)?,?");
 

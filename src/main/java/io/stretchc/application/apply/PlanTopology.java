@@ -8,6 +8,7 @@ import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.release.Technique;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,8 @@ final class PlanTopology {
     LiveTopology find() throws ApplyFailure, CredentialsException {
         List<Path> candidates = candidateFiles();
         if (candidates.isEmpty()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(
+                    Reason.TOPOLOGY_NOT_FOUND, """
                     The topology `%s`, from which the plan was made, was not found. Name it with
                     `--topology`.""", plan.topology().file());
         }
@@ -73,6 +75,7 @@ final class PlanTopology {
         boolean isOtherCluster =
                 last != null && !last.topology().backbone().name().equals(plan.cluster());
         throw ApplyFailure.refused(
+                Reason.TOPOLOGY_CHANGED,
                 """
                 The topology `%s` is not the one that the plan was made from: it has changed since then%s. Name the right
                 topology with `--topology`, or make the plan again%s""",

@@ -11,6 +11,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ final class PlannedStandbys {
                     console.say("Wrote " + path + " for a standby server that the topology does not declare.");
                 }
             } catch (IOException e) {
-                throw ApplyFailure.refused("""
+                throw ApplyFailure.refused(Reason.STANDBY_CONFIGURATION_UNWRITABLE, """
                         No changes were made: the configuration %s of a standby server cannot be written. Check the
                         permissions of its directory, or name a writable copy with `--out`.""", path);
             }

@@ -18,6 +18,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Staleness;
 import java.util.List;
 import java.util.Map;
@@ -80,9 +81,9 @@ record StalePlanCheck(
             for (Refusal reason : refused.reasons()) {
                 text.append("\n  ").append(reason.problem()).append(' ').append(reason.remedy());
             }
-            throw ApplyFailure.refused("%s", text);
+            throw ApplyFailure.refused(Reason.PLAN_NO_LONGER_POSSIBLE, "%s", text);
         }
-        refuseIfChanged(Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), snapshot));
+        refuseIfDifferent(Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), snapshot));
         return Optional.empty();
     }
 
@@ -92,7 +93,7 @@ record StalePlanCheck(
      */
     void checkResumedRun() throws ApplyFailure {
         if (planAgain() instanceof PlanResult.Planned replanned) {
-            refuseIfChanged(Staleness.findGreaterRisks(plan, replanned.plan()));
+            refuseIfDifferent(Staleness.findGreaterRisks(plan, replanned.plan()));
         }
     }
 
@@ -108,12 +109,17 @@ record StalePlanCheck(
         return Planner.plan(input, plan.scenario());
     }
 
+    private void refuseIfDifferent(List<Staleness.Difference> differences) throws ApplyFailure {
+        refuseIfChanged(differences.stream().map(Staleness.Difference::text).toList());
+    }
+
     private void refuseIfChanged(List<String> changes) throws ApplyFailure {
         if (changes.isEmpty()) {
             return;
         }
         int unlisted = changes.size() - MAX_LISTED_CHANGES;
         throw ApplyFailure.refused(
+                Reason.PLAN_STALE,
                 "The plan is stale.%s What changed since it was made: %s%s. Make it again%s",
                 describeUnreachableServers(),
                 String.join("; ", changes.stream().limit(MAX_LISTED_CHANGES).toList()),

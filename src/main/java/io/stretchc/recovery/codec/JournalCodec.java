@@ -43,8 +43,26 @@ public final class JournalCodec {
          */
         record Good(List<Entry> entries, long bytes, String last) implements Reading {}
 
-        /** A file that is not a usable journal. Reason and remedy are complete sentences. */
-        record Bad(String reason, String remedy) implements Reading {}
+        /**
+         * A file that is not a usable journal. Reason and remedy are complete sentences.
+         *
+         * @param line the number of the first line that has the defect
+         */
+        record Bad(Defect defect, int line, String reason, String remedy) implements Reading {}
+    }
+
+    /** Why a file is not a usable journal. */
+    public enum Defect {
+        /** An unfinished last line is not the start of an entry. */
+        NOT_A_JOURNAL,
+        /** A line is not the JSON of an entry. */
+        MALFORMED,
+        /** A line has the wrong number, or {@code opened} is not the first entry. */
+        OUT_OF_ORDER,
+        /** A line does not match its checksum. */
+        EDITED,
+        /** Another version of stretchc wrote the journal, in a format unknown to this one. */
+        OTHER_FORMAT
     }
 
     /**
@@ -86,13 +104,13 @@ public final class JournalCodec {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (lines.isTruncated()) {
                     if (!couldStartEntry(line, number)) {
-                        throw new FormatException("it does not begin like one");
+                        return damaged(Defect.NOT_A_JOURNAL, number, "it does not begin like one");
                     }
                     break;
                 }
                 ObjectNode fields = MAPPER.parseObject(line);
                 if (fields.path("n").intValue() != number) {
-                    throw new FormatException("it has the number " + fields.get("n"));
+                    return damaged(Defect.OUT_OF_ORDER, number, "it has the number " + fields.get("n"));
                 }
                 JsonNode format = fields.path("format");
                 if (number == 1 && format.isInt() && format.intValue() != FORMAT) {
@@ -100,19 +118,18 @@ public final class JournalCodec {
                 }
                 Entry entry = MAPPER.read(fields, Entry.class);
                 if ((number == 1) != (entry instanceof Entry.Opened)) {
-                    throw new FormatException("a journal has `opened` once, at its beginning");
+                    return damaged(Defect.OUT_OF_ORDER, number, "a journal has `opened` once, at its beginning");
                 }
                 if (!hasValidChecksum(previousLine, line)) {
-                    throw new FormatException("this line or the one before it was changed after it was written");
+                    return damaged(
+                            Defect.EDITED, number, "this line or the one before it was changed after it was written");
                 }
                 entries.add(entry);
                 previousLine = line + "\n";
                 number++;
             }
         } catch (FormatException e) {
-            return new Reading.Bad(
-                    "Line " + number + " does not belong into a journal of `stretchc apply`: " + e.getMessage() + ".",
-                    DAMAGED_JOURNAL_REMEDY);
+            return damaged(Defect.MALFORMED, number, String.valueOf(e.getMessage()));
         }
         return new Reading.Good(entries, lines.completeBytes(), previousLine);
     }
@@ -126,8 +143,18 @@ public final class JournalCodec {
         return line.startsWith(lineStart) || lineStart.startsWith(line) || line.charAt(0) == 0;
     }
 
+    private static Reading damaged(Defect defect, int line, String problem) {
+        return new Reading.Bad(
+                defect,
+                line,
+                "Line " + line + " does not belong into a journal of `stretchc apply`: " + problem + ".",
+                DAMAGED_JOURNAL_REMEDY);
+    }
+
     private static Reading otherFormat(int format) {
         return new Reading.Bad(
+                Defect.OTHER_FORMAT,
+                /* line= */ 1,
                 "It is of format " + format + ", which " + (format < FORMAT ? "an older" : "a newer")
                         + " stretchc wrote; this stretchc reads format " + FORMAT + ".",
                 "Continue that run with the stretchc that began it, or, if it is given up, move the journal away or"

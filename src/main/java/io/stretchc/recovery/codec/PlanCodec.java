@@ -14,6 +14,7 @@ import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.BoundedInput;
+import io.stretchc.recovery.codec.InvalidPlanException.Defect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
@@ -43,7 +44,10 @@ public final class PlanCodec {
     public static final String UNKNOWN_ID = "sha256:" + "0".repeat(64);
 
     private static final String TITLE = "# A plan of stretchc.";
+
+    /** Part of the file format, not a message: a file with another first line is refused. */
     private static final String TITLE_LINE = TITLE + " Its id covers every line below: do not edit it, plan again.\n";
+
     /** The header has three lines: title, format and id. */
     private static final int HEADER_LINES = 3;
 
@@ -127,6 +131,16 @@ public final class PlanCodec {
      * @param limit the greatest number of bytes to read
      */
     public Reading read(InputStream in, int limit) throws IOException {
+        try {
+            return decode(in, limit);
+        } catch (InvalidPlanException e) {
+            return new Reading.Bad(
+                    "This is not a valid plan: " + e.getMessage() + ". Make a new one with `stretchc plan`.");
+        }
+    }
+
+    /** Does the same as {@link #read}, but throws instead of returning {@link Reading.Bad}. */
+    Reading decode(InputStream in, int limit) throws IOException, InvalidPlanException {
         var bounded = new BoundedInput(
                 in, limit - 1L, () -> new FormatException("it is larger than " + limit / (1024 * 1024) + " MB"));
         var reader = new LineReader(bounded);
@@ -136,7 +150,7 @@ public final class PlanCodec {
         try {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (lines.isEmpty() && !line.startsWith(TITLE)) {
-                    return bad("it does not begin like a plan");
+                    throw new InvalidPlanException(Defect.NOT_A_PLAN, "it does not begin like a plan");
                 }
                 if (lines.size() == 1) {
                     format = format(line).orElse(FORMAT);
@@ -151,10 +165,11 @@ public final class PlanCodec {
                 }
             }
         } catch (FormatException e) {
-            return bad(
-                    bounded.isExceeded()
-                            ? String.valueOf(e.getMessage())
-                            : "line " + (lines.size() + 1) + " cannot be read: " + e.getMessage());
+            if (bounded.isExceeded()) {
+                throw new InvalidPlanException(Defect.TOO_LARGE, String.valueOf(e.getMessage()));
+            }
+            throw new InvalidPlanException(
+                    Defect.UNREADABLE_LINE, "line " + (lines.size() + 1) + " cannot be read: " + e.getMessage());
         }
         try {
             ObjectNode tree = CanonicalYamlReader.read(lines);
@@ -164,11 +179,12 @@ public final class PlanCodec {
             String id = Sha256.prefixedHex(bodyDigest);
             boolean contentMatches = format == FORMAT ? id.equals(id(plan)) : hasSameContent(tree, plan);
             if (reader.isTruncated() || !contentMatches || !header(format, id).equals(headerOf(lines))) {
-                return bad("it was changed after it was made: the id no longer matches its content");
+                throw new InvalidPlanException(
+                        Defect.EDITED, "it was changed after it was made: the id no longer matches its content");
             }
             return new Reading.Good(plan, id);
         } catch (FormatException e) {
-            return bad(String.valueOf(e.getMessage()));
+            throw new InvalidPlanException(Defect.MALFORMED, String.valueOf(e.getMessage()));
         }
     }
 
@@ -217,9 +233,5 @@ public final class PlanCodec {
                 + ". Run the same `stretchc plan` command again. If this plan was applied in part, finish it"
                 + " with the stretchc that made it, or write the new plan to another file: it continues from"
                 + " the state that the cluster is in.");
-    }
-
-    private static Reading bad(String reason) {
-        return new Reading.Bad("This is not a valid plan: " + reason + ". Make a new one with `stretchc plan`.");
     }
 }

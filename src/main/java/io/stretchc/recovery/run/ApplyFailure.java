@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.language.diag.FailureReason;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
 import org.jspecify.annotations.Nullable;
@@ -11,25 +12,123 @@ import org.jspecify.annotations.Nullable;
  * Messages#format}.
  */
 public final class ApplyFailure extends StretchcException {
-    public ApplyFailure(Kind kind, String message) {
-        super(kind, message);
+    public ApplyFailure(Kind kind, Reason reason, String message) {
+        super(kind, reason, message);
     }
 
     /** The plan must not continue in the present state of the cluster. */
     @FormatMethod
-    public static ApplyFailure refused(@FormatString String text, @Nullable Object... values) {
-        return new ApplyFailure(Kind.REFUSED, Messages.format(text, values));
+    public static ApplyFailure refused(Reason reason, @FormatString String text, @Nullable Object... values) {
+        return new ApplyFailure(Kind.REFUSED, reason, Messages.format(text, values));
     }
 
     /** The plan stopped part-way, and another run can resume it. */
     @FormatMethod
-    public static ApplyFailure stopped(@FormatString String text, @Nullable Object... values) {
-        return new ApplyFailure(Kind.STOPPED, Messages.format(text, values));
+    public static ApplyFailure stopped(Reason reason, @FormatString String text, @Nullable Object... values) {
+        return new ApplyFailure(Kind.STOPPED, reason, Messages.format(text, values));
     }
 
     /** An input file is invalid. */
     @FormatMethod
-    public static ApplyFailure invalid(@FormatString String text, @Nullable Object... values) {
-        return new ApplyFailure(Kind.INVALID, Messages.format(text, values));
+    public static ApplyFailure invalid(Reason reason, @FormatString String text, @Nullable Object... values) {
+        return new ApplyFailure(Kind.INVALID, reason, Messages.format(text, values));
+    }
+
+    /** Why a run did not begin, or did not finish. */
+    public enum Reason implements FailureReason {
+        /** The topology file of the plan was not found. */
+        TOPOLOGY_NOT_FOUND,
+        /** The topology file differs from the one that the plan was created from. */
+        TOPOLOGY_CHANGED,
+        /** A compiled configuration is older than the topology. */
+        COMPILED_FILES_OUTDATED,
+        /** The configuration of a standby server cannot be written. */
+        STANDBY_CONFIGURATION_UNWRITABLE,
+        /** The plan changes streams of an account without credentials. */
+        CREDENTIALS_MISSING,
+        /** The driver cannot be set up, for example without a nats-server binary. */
+        DRIVER_UNAVAILABLE,
+        /** The driver predicts that a step would fail. */
+        DRIVER_CANNOT_PERFORM_STEP,
+        /** The path of the journal is not a regular file. */
+        JOURNAL_NOT_A_FILE,
+        /** Another process has the journal open. */
+        JOURNAL_IN_USE,
+        /** The journal is damaged, or has another format. */
+        JOURNAL_INVALID,
+        /** An entry cannot be written to the journal. */
+        JOURNAL_UNWRITABLE,
+        /** The approved id is not that of this plan. */
+        APPROVAL_OF_OTHER_PLAN,
+        /** {@code --yes} was given for a plan with irreversible steps. */
+        IRREVERSIBLE_STEPS_NEED_ID,
+        /** The attested site is not one that the plan treats as lost. */
+        ATTESTATION_OF_OTHER_SITE,
+        /** The operator gave no reason for declaring a site lost. */
+        ATTESTATION_WITHOUT_REASON,
+        /** An approval, attestation or confirmation is missing, and there is no terminal to ask for it. */
+        CONSENT_MISSING,
+        /** The operator did not type the expected answer. */
+        WRONG_ANSWER,
+        /** The backup before the first step could not be started. */
+        BACKUP_FAILED,
+        /** The backup before the first step lacks a stream that has a leader. */
+        BACKUP_INCOMPLETE,
+        /** The plan restores a stream, but no backup directory was given. */
+        BACKUP_DIRECTORY_MISSING,
+        /** A backup is not the one that the plan was created with. */
+        BACKUP_CHANGED,
+        /** A backup that the plan restores cannot be read. */
+        BACKUP_UNUSABLE,
+        /** Another run holds the cluster lock. */
+        LOCK_HELD,
+        /** The cluster lock cannot be checked. */
+        LOCK_UNKNOWN,
+        /** Another run took the cluster lock while this process was suspended. */
+        LOCK_LOST_WHILE_SUSPENDED,
+        /** This process was suspended, so its observations are out of date. */
+        SUSPENDED,
+        /** The thread of the run was interrupted. */
+        INTERRUPTED,
+        /** The cluster has changed in a way that would give another plan. */
+        PLAN_STALE,
+        /** The planner now refuses the scenario of the plan. */
+        PLAN_NO_LONGER_POSSIBLE,
+        /** A stream setting has neither the old nor the new value of the plan. */
+        STREAM_SETTINGS_CHANGED,
+        /** A removal would give up a stream that the loss report does not list. */
+        UNPLANNED_LOSS,
+        /** The check before the run found signs of split-brain. */
+        SPLIT_BRAIN,
+        /** A reachable server belongs to another cluster. */
+        FOREIGN_CLUSTER,
+        /** Several processes respond under one server name. */
+        DUPLICATE_SERVER_NAME,
+        /** A server that the plan treats as lost is running. */
+        LOST_SERVER_RESPONDS,
+        /** A server that the plan treats as lost came back after the plan had begun to change the cluster. */
+        LOST_SERVER_RETURNED,
+        /** A removed server rejoined the meta group, which has no quorum to remove it again. */
+        REMOVED_SERVER_REJOINED,
+        /** The cluster cannot be queried. */
+        QUERY_FAILED,
+        /** The request or driver command of a step failed. */
+        CALL_FAILED,
+        /** The result of a step was not observed in time. */
+        STEP_TIMED_OUT,
+        /** A stream was restored without some of its consumers. */
+        CONSUMERS_NOT_RESTORED,
+        /** A server that a step needs has stopped responding. */
+        REQUIRED_SERVER_UNREACHABLE,
+        /** Somebody else removed a server that the plan relies on. */
+        REQUIRED_SERVER_REMOVED,
+        /** A replica that a step relies on has lost its messages. */
+        REQUIRED_REPLICA_LOST,
+        /** A stream leader lacks messages that one of its replicas has. */
+        LEADER_BEHIND_REPLICA,
+        /** A server reloaded its configuration, but does not have the new settings. */
+        RELOAD_INEFFECTIVE,
+        /** An operation on the lab that the plan is applied to failed. */
+        LAB_FAILED
     }
 }

@@ -7,6 +7,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
@@ -143,7 +144,7 @@ final class CallTracker {
         pendingReply = null;
         succeeded = reply.mayHaveSucceeded();
         if (reply.isRefusal()) {
-            throw ApplyFailure.refused("%s", reply.text());
+            throw ApplyFailure.refused(Reason.STREAM_SETTINGS_CHANGED, "%s", reply.text());
         }
         if (reply.mayHaveSucceeded()) {
             handleSuccess(lastCall, reply);
@@ -172,7 +173,7 @@ final class CallTracker {
         permanentFailures++;
         scheduleNextAttempt(Duration.ZERO);
         if (usesDriver() || permanentFailures >= MAX_PERMANENT_FAILURES) {
-            throw ApplyFailure.stopped("""
+            throw ApplyFailure.stopped(Reason.CALL_FAILED, """
                     Step `%s` cannot be done: %s Fix the cause, then run apply again: it continues with this
                     step.""", step.id(), reply.text());
         }

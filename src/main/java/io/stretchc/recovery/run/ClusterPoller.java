@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,12 +84,13 @@ final class ClusterPoller {
 
     private void stopUnlessTransient(QueryFault fault) throws ApplyFailure {
         if (latest == null) {
-            throw new ApplyFailure(ApplyFailure.Kind.UNREACHABLE, fault.getMessage());
+            throw new ApplyFailure(ApplyFailure.Kind.UNREACHABLE, Reason.QUERY_FAILED, fault.getMessage());
         }
         boolean isPermanent = fault.reason() == QueryFault.Reason.LOGIN || fault.reason() == QueryFault.Reason.TLS;
         if (isPermanent || sinceSnapshot.exceeds(RECONNECT_TIMEOUT)) {
             throw new ApplyFailure(
                     ApplyFailure.Kind.STOPPED,
+                    Reason.QUERY_FAILED,
                     fault.getMessage() + " Fix the cause, then run apply again: it continues where it stopped.");
         }
     }
@@ -102,12 +104,13 @@ final class ClusterPoller {
         String suspended = "This run of apply was suspended for " + inactive.toSeconds() + " s";
         Optional<String> otherRun = session.setup.cluster().otherRun();
         if (otherRun.isPresent()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(
+                    Reason.LOCK_LOST_WHILE_SUSPENDED, """
                     %s, and another one is working on this cluster now: %s. This one does nothing
                     more.""", suspended, Messages.sanitizeSentence(otherRun.get()));
         }
         if (inactive.compareTo(MAX_SUSPENSION) > 0) {
-            throw ApplyFailure.stopped("""
+            throw ApplyFailure.stopped(Reason.SUSPENDED, """
                     %s, and the cluster may have changed. Run apply again: it checks everything anew and continues where it
                     stopped.""", suspended);
         }
@@ -118,7 +121,8 @@ final class ClusterPoller {
             session.clock().pause(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ApplyFailure.stopped("Interrupted. Run apply again: it continues where it stopped.");
+            throw ApplyFailure.stopped(
+                    Reason.INTERRUPTED, "Interrupted. Run apply again: it continues where it stopped.");
         }
     }
 }

@@ -10,6 +10,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
@@ -224,11 +225,13 @@ public final class Engine {
             otherRun = setup.cluster().otherRun();
         } catch (QueryFault e) {
             throw ApplyFailure.stopped(
-                    "%s Fix the cause, then run apply again: it resumes where it stopped.", e.getMessage());
+                    Reason.LOCK_UNKNOWN,
+                    "%s Fix the cause, then run apply again: it resumes where it stopped.",
+                    e.getMessage());
         }
         poller.recordActivity();
         if (otherRun.isPresent()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.LOCK_HELD, """
                     Another apply is working on this cluster now: %s. This run makes no further changes. When the other
                     one has finished, run apply again.""", Messages.sanitizeSentence(otherRun.get()));
         }

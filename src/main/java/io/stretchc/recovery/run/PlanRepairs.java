@@ -6,6 +6,7 @@ import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderKnown;
@@ -89,7 +90,7 @@ final class PlanRepairs {
                 + " was removed by this plan, but is a member of the meta group again.";
         if (!new MetaLeaderElected().holds(poller.latest())
                 && stepsWith(EXPIRES).isEmpty()) {
-            throw ApplyFailure.stopped("""
+            throw ApplyFailure.stopped(Reason.REMOVED_SERVER_REJOINED, """
                     %s Too few members answer to remove it. Make a new plan, as after the loss: it continues from the
                     present state.""", rejoined);
         }

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
@@ -63,12 +64,12 @@ final class SplitBrainGuard {
         boolean isExpectedCluster = snapshot.cluster().equals(clusterName)
                 || (isStandalone && snapshot.cluster().isEmpty());
         if (!isExpectedCluster || census.hasForeignClusters()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.FOREIGN_CLUSTER, """
                     The servers that answer do not all belong to the cluster `%s`. Nothing more is done. Check the
                     connection options with `stretchc status`.""", clusterName);
         }
         if (!census.duplicates().isEmpty()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.DUPLICATE_SERVER_NAME, """
                     More than one process answers under the name %s. Nothing more is done. Stop the process that should not
                     run: `stretchc status` says which one, and on which host. If this plan started a stand-in, the
                     original in the lost site must not run beside it. Then run apply again.""", census.duplicates());
@@ -86,7 +87,7 @@ final class SplitBrainGuard {
         String cause = Messages.format("%s of the site %s, which was called lost,", returned, lostSites)
                 + (returned.size() == 1 ? " answers." : " answer.");
         if (!progress.hasAnyCall()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.LOST_SERVER_RESPONDS, """
                     %s Nothing was done. If the site is back, nothing needs to be forced: see `stretchc status`. If it is to
                     be given up, stop its servers first.""", cause);
         }
@@ -98,7 +99,7 @@ final class SplitBrainGuard {
         String rejoinNote = rejoined.isEmpty()
                 ? ""
                 : " " + Messages.format("After its removal, %s became a member of the meta group again.", rejoined);
-        throw ApplyFailure.refused("""
+        throw ApplyFailure.refused(Reason.LOST_SERVER_RETURNED, """
                 %s%s Nothing more is done. If the site is to stay out, stop these servers and run apply again: it removes them
                 again where needed, and continues where it stopped. If the site is back for good, `stretchc status` shows
                 what comes next.""", cause, rejoinNote);

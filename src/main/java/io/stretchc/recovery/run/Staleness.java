@@ -23,63 +23,118 @@ import org.jspecify.annotations.Nullable;
  * Finds what has changed since a plan was created, by comparing it with the plan that the planner would create now.
  * These are not differences:
  *
- * <ul> <li>Sequences and message counts, which change constantly. Each step checks those that it depends on. <li>Waits
- * for streams. Under load a replica can lag in one snapshot and be current in the next, so that only one of the plans
- * has the wait. A missing wait does no harm, because every plan ends with a verification. <li>Steps that the operator
- * has done manually since. {@code apply} finds their postconditions met. </ul>
+ * <ul>
+ *   <li>Wording, so that a saved plan stays valid when a later version words its steps differently.
+ *   <li>Sequences and message counts, which change constantly. Each step checks those that it depends on.
+ *   <li>Waits for streams. Under load a replica can lag in one snapshot and be current in the next, so that only one of
+ *       the plans has the wait. A missing wait does no harm, because every plan ends with a verification.
+ *   <li>Steps that the operator has done manually since. {@code apply} finds their postconditions met.
+ * </ul>
  */
 public final class Staleness {
+    /**
+     * One change since the plan was created.
+     *
+     * @param subject the step id, stream path or other value that the kind names
+     * @param text a clause for the operator
+     */
+    public record Difference(Kind kind, String subject, String text) {}
+
+    /** The kinds of differences. */
+    public enum Kind {
+        /** The topology file has other content. */
+        TOPOLOGY,
+        /** The oldest reachable server now has this version. */
+        VERSION,
+        /** The quorum would now be restored with this technique. */
+        TECHNIQUE,
+        /** The stream is affected by the loss, and was not before. */
+        NEW_LOSS,
+        /** Other replicas of the stream survive. */
+        OTHER_SURVIVORS,
+        /** The stream is no longer affected by the loss. */
+        LOSS_GONE,
+        /** The approved plan lacks the step. */
+        NEW_STEP,
+        /** The step has another action. */
+        OTHER_ACTION,
+        /** The step has another risk. */
+        RISK,
+        /** The step is no longer planned, although it was not done. */
+        STEP_GONE,
+        /** The step now comes earlier. */
+        STEP_ORDER,
+        /** The stream needs changes of settings that were not approved. */
+        STREAM_SETTINGS
+    }
+
     private Staleness() {}
 
     /**
-     * Returns one sentence for each difference.
+     * Returns all differences.
      *
      * @param snapshot the snapshot from which {@code current} was created
      */
-    public static List<String> findDifferences(Plan approved, Plan current, ClusterSnapshot snapshot) {
-        var differences = new ArrayList<String>();
+    public static List<Difference> findDifferences(Plan approved, Plan current, ClusterSnapshot snapshot) {
+        var differences = new ArrayList<Difference>();
         if (!approved.topology().hash().equals(current.topology().hash())) {
-            differences.add("the topology is not the one that the plan was made from");
+            differences.add(new Difference(
+                    Kind.TOPOLOGY,
+                    current.topology().file(),
+                    "the topology is not the one that the plan was made from"));
         }
         if (!approved.version().equals(current.version())) {
-            differences.add("the oldest nats-server that answers is now " + current.version() + " instead of "
-                    + approved.version());
+            differences.add(new Difference(
+                    Kind.VERSION,
+                    current.version().toString(),
+                    "the oldest nats-server that answers is now " + current.version() + " instead of "
+                            + approved.version()));
         }
         if (current.strategy().technique() != null
                 && current.strategy().technique() != approved.strategy().technique()) {
-            differences.add("the quorum would be restored in another way: "
-                    + current.strategy().reason());
+            differences.add(new Difference(
+                    Kind.TECHNIQUE,
+                    String.valueOf(current.strategy().technique()),
+                    "the quorum would be restored in another way: "
+                            + current.strategy().reason()));
         }
         compareLosses(approved, current, snapshot, differences);
         compareSteps(approved, current, snapshot, differences);
         return differences;
     }
 
-    /** Returns the steps of the approved plan that would now risk more than was approved, as sentences. */
-    public static List<String> findGreaterRisks(Plan approved, Plan current) {
+    /** Returns the steps of the approved plan that would now risk more than was approved. */
+    public static List<Difference> findGreaterRisks(Plan approved, Plan current) {
         Map<String, Step> before = stepsById(approved);
-        var differences = new ArrayList<String>();
+        var differences = new ArrayList<Difference>();
         stepsById(current).forEach((id, step) -> {
             Step old = before.get(id);
             if (old != null && old.action().equals(step.action()) && step.risk().compareTo(old.risk()) > 0) {
-                differences.add("the step " + Messages.quote(id) + " is now " + riskName(step) + " instead of "
-                        + riskName(old));
+                differences.add(riskChange(old, step));
             }
         });
         return differences;
     }
 
-    private static void compareLosses(Plan approved, Plan current, ClusterSnapshot snapshot, List<String> differences) {
+    private static void compareLosses(
+            Plan approved, Plan current, ClusterSnapshot snapshot, List<Difference> differences) {
         Map<String, LossEntry> before = lossesByStream(approved);
         Map<String, LossEntry> after = lossesByStream(current);
         after.forEach((stream, entry) -> {
             LossEntry old = before.get(stream);
             if (old == null) {
-                differences.add("the stream " + Messages.quote(stream) + " is affected by the loss now");
+                differences.add(new Difference(
+                        Kind.NEW_LOSS,
+                        stream,
+                        "the stream " + Messages.quote(stream) + " is affected by the loss now"));
             } else if (old.impact() != entry.impact()
                     || !new TreeSet<>(old.survivors()).equals(new TreeSet<>(entry.survivors()))) {
-                differences.add("the stream " + Messages.quote(stream) + " has its copies now on "
-                        + Messages.quoteAll(entry.survivors()) + " instead of " + Messages.quoteAll(old.survivors()));
+                differences.add(new Difference(
+                        Kind.OTHER_SURVIVORS,
+                        stream,
+                        "the stream " + Messages.quote(stream) + " has its copies now on "
+                                + Messages.quoteAll(entry.survivors()) + " instead of "
+                                + Messages.quoteAll(old.survivors())));
             }
         });
         before.keySet().stream()
@@ -87,8 +142,8 @@ public final class Staleness {
                 // A stream without a replica is listed only while some server still claims to be the meta leader.
                 .filter(s -> !Objects.requireNonNull(before.get(s)).survivors().isEmpty()
                         && !wasMovedManually(approved, s, snapshot))
-                .forEach(
-                        s -> differences.add("the stream " + Messages.quote(s) + " is no longer affected by the loss"));
+                .forEach(s -> differences.add(new Difference(
+                        Kind.LOSS_GONE, s, "the stream " + Messages.quote(s) + " is no longer affected by the loss")));
     }
 
     /** Returns whether the operator has manually done all steps that change a stream. */
@@ -117,7 +172,8 @@ public final class Staleness {
         return losses;
     }
 
-    private static void compareSteps(Plan approved, Plan current, ClusterSnapshot snapshot, List<String> differences) {
+    private static void compareSteps(
+            Plan approved, Plan current, ClusterSnapshot snapshot, List<Difference> differences) {
         Map<String, Step> before = stepsById(approved);
         Map<String, Step> after = stepsById(current);
         after.forEach((id, step) -> {
@@ -125,42 +181,54 @@ public final class Staleness {
             if (RecordedValues.isEdit(step)) {
                 compareEdits(old, step, differences);
             } else if (old == null) {
-                differences.add("there is a new step, " + Messages.quote(id));
+                differences.add(new Difference(Kind.NEW_STEP, id, "there is a new step, " + Messages.quote(id)));
             } else if (!old.action().equals(step.action())) {
-                differences.add("the step " + Messages.quote(id) + " does something else");
+                differences.add(new Difference(
+                        Kind.OTHER_ACTION, id, "the step " + Messages.quote(id) + " does something else"));
             } else if (old.risk() != step.risk()) {
-                differences.add("the step " + Messages.quote(id) + " is now " + riskName(step) + " instead of "
-                        + riskName(old));
+                differences.add(riskChange(old, step));
             }
         });
         before.keySet().stream()
                 .filter(id -> !after.containsKey(id))
                 .filter(id -> !isAlreadyDone(before.get(id), snapshot))
-                .forEach(id -> differences.add("the step " + Messages.quote(id) + " is gone"));
+                .forEach(id -> differences.add(
+                        new Difference(Kind.STEP_GONE, id, "the step " + Messages.quote(id) + " is gone")));
         if (differences.isEmpty()) {
             var order = before.keySet().stream().filter(after::containsKey).iterator();
             after.keySet().stream()
                     .filter(id -> !id.equals(order.next()))
                     .findFirst()
-                    .ifPresent(id -> differences.add("the step " + Messages.quote(id) + " now comes before others"));
+                    .ifPresent(id -> differences.add(new Difference(
+                            Kind.STEP_ORDER, id, "the step " + Messages.quote(id) + " now comes before others")));
         }
     }
 
     /**
      * An edit that has less to do than the approved one is not stale: some of its values are at their target already.
      */
-    private static void compareEdits(@Nullable Step approved, Step current, List<String> differences) {
+    private static void compareEdits(@Nullable Step approved, Step current, List<Difference> differences) {
         List<String> unplanned = RecordedValues.findUnapprovedChanges(current, approved).stream()
                 .map(StreamSettingChange::describeOldValue)
                 .toList();
         if (!unplanned.isEmpty()) {
             String stream = Objects.requireNonNull(current.action().stream()).path();
-            differences.add("in the stream " + Messages.quote(stream) + ", " + String.join(", ", unplanned)
-                    + ", which the plan does not expect");
+            differences.add(new Difference(
+                    Kind.STREAM_SETTINGS,
+                    stream,
+                    "in the stream " + Messages.quote(stream) + ", " + String.join(", ", unplanned)
+                            + ", which the plan does not expect"));
         } else if (approved != null && current.risk().compareTo(approved.risk()) > 0) {
-            differences.add("the step " + Messages.quote(current.id()) + " is now " + riskName(current) + " instead of "
-                    + riskName(approved));
+            differences.add(riskChange(approved, current));
         }
+    }
+
+    private static Difference riskChange(Step approved, Step current) {
+        return new Difference(
+                Kind.RISK,
+                current.id().text(),
+                "the step " + Messages.quote(current.id()) + " is now " + riskName(current) + " instead of "
+                        + riskName(approved));
     }
 
     private static String riskName(Step step) {

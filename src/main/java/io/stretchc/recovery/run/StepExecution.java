@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
@@ -337,7 +338,8 @@ final class StepExecution {
             session.note(step, consumerCreationCalls.lastReply());
             finish(howResultCameAbout());
         } else if (watchdog.hasTimedOut() && consumerCreationCalls.hasCalled() && !consumerCreationCalls.isInFlight()) {
-            throw ApplyFailure.stopped("""
+            throw ApplyFailure.stopped(
+                    Reason.CONSUMERS_NOT_RESTORED, """
                     Step `%s` has restored the stream, but not all of its consumers: %s Fix the cause, then run apply
                     again.""", step.id(), consumerCreationCalls.lastReply());
         } else if (consumerCreationCalls.isDue()) {

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -33,6 +34,9 @@ final class StepWatchdog {
         DEAD_END,
         UNREACHABLE_SERVER
     }
+
+    /** A state that waiting does not change, with its explanation and remedy. */
+    private record DeadEnd(Reason reason, String text) {}
 
     private final ApplySession session;
     private final Step step;
@@ -73,7 +77,8 @@ final class StepWatchdog {
                 stream -> conditions.awaitsStream(stream, snapshot),
                 session.clock().nanos());
         if (hasTimedOut() && !isCopyingStores(calls)) {
-            throw ApplyFailure.stopped("%s", messages.describeTimeout(snapshot, calls, elapsed()));
+            throw ApplyFailure.stopped(
+                    Reason.STEP_TIMED_OUT, "%s", messages.describeTimeout(snapshot, calls, elapsed()));
         }
     }
 
@@ -129,7 +134,7 @@ final class StepWatchdog {
         }
         List<ServerName> removed = session.findServersRemovedByOthers(snapshot);
         if (!removed.isEmpty()) {
-            throw ApplyFailure.stopped("""
+            throw ApplyFailure.stopped(Reason.REQUIRED_SERVER_REMOVED, """
                     Step `%s` waits in vain. The plan relies on %s, but there is no answer from [it, and it is|them,
                     and they are] no longer in the meta group: somebody else removed or replaced [it|them]. Make a new
                     plan: it continues from the present state.""", step.id(), removed);
@@ -137,17 +142,20 @@ final class StepWatchdog {
     }
 
     private void checkDeadEnds(ClusterSnapshot snapshot, CallStatus calls) throws ApplyFailure {
-        Optional<String> reason = findLeaderBehindReplica(snapshot)
+        Optional<DeadEnd> deadEnd = findLeaderBehindReplica(snapshot)
                 .or(() -> calls.hasCalled() ? Optional.empty() : findLostReplica(snapshot))
                 .or(() -> findIneffectiveReload(snapshot)
-                        .map(text -> text + " Then run apply again: it continues with this step."));
-        if (symptoms.hasLasted(Symptom.DEAD_END, reason.isPresent(), DEAD_END_GRACE_PERIOD)) {
-            throw ApplyFailure.stopped("Step `%s` cannot be completed. %s", step.id(), reason.orElseThrow());
+                        .map(text -> new DeadEnd(
+                                Reason.RELOAD_INEFFECTIVE,
+                                text + " Then run apply again: it continues with this step.")));
+        if (symptoms.hasLasted(Symptom.DEAD_END, deadEnd.isPresent(), DEAD_END_GRACE_PERIOD)) {
+            DeadEnd found = deadEnd.orElseThrow();
+            throw ApplyFailure.stopped(found.reason(), "Step `%s` cannot be completed. %s", step.id(), found.text());
         }
     }
 
     /** A replica that has messages which its leader lacks never becomes current. */
-    private Optional<String> findLeaderBehindReplica(ClusterSnapshot snapshot) {
+    private Optional<DeadEnd> findLeaderBehindReplica(ClusterSnapshot snapshot) {
         StreamId stream = step.action().stream();
         if (stream == null || !step.action().is(WAITS)) {
             return Optional.empty();
@@ -156,17 +164,19 @@ final class StepWatchdog {
                 .flatMap(StreamState::findReplicaAheadOfLeader)
                 .map(replica -> "The leader of " + stream + " lacks messages that " + Messages.quote(replica.server())
                         + " has, and never takes them from it. First make that copy lead again: `stretchc plan"
-                        + " refill`. Then run apply again: it continues with this step.");
+                        + " refill`. Then run apply again: it continues with this step.")
+                .map(text -> new DeadEnd(Reason.LEADER_BEHIND_REPLICA, text));
     }
 
     /** A replica that a precondition relies on is gone if its server has lost its disk since the plan was created. */
-    private Optional<String> findLostReplica(ClusterSnapshot snapshot) {
+    private Optional<DeadEnd> findLostReplica(ClusterSnapshot snapshot) {
         return conditions.unmetPreconditions(snapshot).stream()
                 .filter(condition -> condition.isUnsatisfiable(snapshot))
                 .findFirst()
                 .map(condition -> "It needs this: " + condition.describe()
                         + ". That server has lost messages since the plan was made, and the stream has no leader to"
-                        + " send them again. Make a new plan. It uses the copies that are left.");
+                        + " send them again. Make a new plan. It uses the copies that are left.")
+                .map(text -> new DeadEnd(Reason.REQUIRED_REPLICA_LOST, text));
     }
 
     /** A server that has loaded its old file again does not get the new settings by waiting. */
@@ -185,7 +195,7 @@ final class StepWatchdog {
                 .distinct()
                 .toList();
         if (symptoms.hasLasted(Symptom.UNREACHABLE_SERVER, !unreachable.isEmpty(), UNREACHABLE_SERVER_TIMEOUT)) {
-            throw ApplyFailure.stopped("""
+            throw ApplyFailure.stopped(Reason.REQUIRED_SERVER_UNREACHABLE, """
                     Step `%s` waits for %s, which ran when the step began and [does|do] not answer any more. When [it
                     runs|they run] again, run apply again: it continues with this step. Otherwise, `stretchc status`
                     says what to do.""", step.id(), unreachable);

@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -25,6 +26,7 @@ public final class StreamSettingConflicts {
         List<String> conflicts = findConflicts(plan, progress, snapshot);
         if (!conflicts.isEmpty()) {
             throw ApplyFailure.refused(
+                    Reason.STREAM_SETTINGS_CHANGED,
                     """
                     The plan is stale, and this run changed nothing. Stream settings were changed after the plan was made: %s.
                     Create a new plan with `stretchc plan`.""",

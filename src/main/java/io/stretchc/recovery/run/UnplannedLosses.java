@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import java.util.HashSet;
@@ -53,7 +54,7 @@ final class UnplannedLosses {
                 .toList();
         checked = unheld.unseen().isEmpty();
         if (!unreported.isEmpty()) {
-            throw ApplyFailure.refused("""
+            throw ApplyFailure.refused(Reason.UNPLANNED_LOSS, """
                     %s [stream has|streams have] no copy, or too few, on the servers that answer, and [is|are] not in the loss
                     report of this plan, since no leader listed [it|them] when the plan was made: %s. No server is removed, since
                     that would give [it|them] up. Make a new plan: its loss report has [it|them], with a backup where there is

@@ -52,7 +52,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public static Outcome apply(Action action, World world) {
         StreamId stream = action.stream();
         if (stream != null && !action.is(CREATES_STREAM) && !world.streams().containsKey(stream)) {
-            return new Refused(world, stream + " does not exist");
+            return new Refused(world, ViolationCause.STREAM_MISSING, stream + " does not exist");
         }
         Outcome outcome = action.accept(new ActionEffects(world));
         return outcome instanceof Done done ? new Done(done.world().settled()) : outcome;
@@ -68,7 +68,9 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         for (ServerName name : world.reachableServers()) {
             Node node = world.nodes().get(name);
             if (node != null && node.site() != null && action.lostSites().contains(node.site())) {
-                return refused(name + " of site " + node.site() + " answers, although the site was called lost");
+                return refused(
+                        ViolationCause.LOST_SERVER_RESPONDS,
+                        name + " of site " + node.site() + " answers, although the site was called lost");
             }
         }
         return new Done(world);
@@ -83,7 +85,8 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public Outcome copyStores(CopyStores action) {
         for (ServerName name : action.serversToCopy()) {
             if (!world.reachableServers().contains(name)) {
-                return refused(name + " does not answer, so its store cannot be reached");
+                return refused(
+                        ViolationCause.SERVER_UNAVAILABLE, name + " does not answer, so its store cannot be reached");
             }
         }
         return new Done(world);
@@ -100,6 +103,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             Meta meta = world.meta();
             return new Stuck(
                     world,
+                    ViolationCause.META_ELECTION_FAILS,
                     "no leader of the meta group can be elected on " + world.version() + ": it takes " + meta.quorum()
                             + " of " + meta.size() + " votes, and those of " + world.reachableServers()
                             + " do not make them");
@@ -120,7 +124,10 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         }
         for (ServerName server : action.awaitedMembers()) {
             if (!meta.peers().contains(server) || !elected.reachableServers().contains(server)) {
-                return new Stuck(world, server + " is not a member of the meta group that answers");
+                return new Stuck(
+                        world,
+                        ViolationCause.NOT_A_META_PEER,
+                        server + " is not a member of the meta group that answers");
             }
         }
         return world.meta().leader() == null ? new Done(elected) : new AlreadyDone(world);
@@ -143,16 +150,20 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public Outcome rescueQuorum(RescueQuorum action) {
         Meta meta = world.meta();
         if (world.generation() != Generation.RESCUE) {
-            return refused("servers of " + world.version() + " do not know META.RESCUE (503/10039)");
+            return refused(
+                    ViolationCause.RESCUE_UNSUPPORTED,
+                    "servers of " + world.version() + " do not know META.RESCUE (503/10039)");
         }
         if (meta.leader() != null) {
             return meta.wasRescued()
                     ? new AlreadyDone(world)
-                    : refused("a leader is known, so no rescue is applied (400/10224)");
+                    : refused(ViolationCause.RESCUE_REJECTED, "a leader is known, so no rescue is applied (400/10224)");
         }
         if (action.quorum() < 1 || action.quorum() > meta.quorum()) {
-            return refused("a rescue quorum of " + action.quorum() + " is not between 1 and " + meta.quorum()
-                    + " (400/10224)");
+            return refused(
+                    ViolationCause.RESCUE_REJECTED,
+                    "a rescue quorum of " + action.quorum() + " is not between 1 and " + meta.quorum()
+                            + " (400/10224)");
         }
         var lowered = new TreeMap<ServerName, Integer>();
         for (ServerName name : world.reachableServers()) {
@@ -224,8 +235,9 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                         && meta.peersWithLog().contains(s))
                 .findFirst()
                 .<Outcome>map(s -> new Done(world.with(meta.withLeader(s))))
-                .orElseGet(() ->
-                        refused("no replacement peer connected of " + action.preferredLeaders() + " (400/10005)"));
+                .orElseGet(() -> refused(
+                        ViolationCause.NO_PREFERRED_LEADER,
+                        "no replacement peer connected of " + action.preferredLeaders() + " (400/10005)"));
     }
 
     @Override
@@ -276,11 +288,14 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                     && !world.cuts().contains(action.site());
             return isSameServer
                     ? new AlreadyDone(world)
-                    : refused(name + " runs already, and a server of the same name is the same member");
+                    : refused(
+                            ViolationCause.SERVER_ALREADY_RUNS,
+                            name + " runs already, and a server of the same name is the same member");
         }
         boolean wasRemoved = world.removed().contains(name);
         if (wasRemoved && !isRemovalForgotten(action.role())) {
-            return refused(name + " was removed, and is not admitted again under that name");
+            return refused(
+                    ViolationCause.NAME_NOT_ADMITTED, name + " was removed, and is not admitted again under that name");
         }
         State state = world.meta().size() == 0 ? State.PLAIN : State.UP;
         World started = world.withStartedServer(
@@ -319,7 +334,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         ServerName name = action.server();
         Node node = findJetStreamServer(name, action.role());
         if (node == null) {
-            return refused(name + " is not a server that takes part in JetStream");
+            return refused(ViolationCause.SERVER_UNAVAILABLE, name + " is not a server that takes part in JetStream");
         }
         return world.forgetful().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
     }
@@ -329,7 +344,9 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public Outcome upgradeServer(UpgradeServer action) {
         Node node = findJetStreamServer(action.server(), action.role());
         if (node == null) {
-            return refused(action.server() + " is not a server that takes part in JetStream");
+            return refused(
+                    ViolationCause.SERVER_UNAVAILABLE,
+                    action.server() + " is not a server that takes part in JetStream");
         }
         return node.state() != State.DOWN && node.version().equals(action.to())
                 ? new AlreadyDone(world)
@@ -407,12 +424,14 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                 : null;
     }
 
-    private Outcome refused(String reason) {
-        return new Refused(world, reason);
+    private Outcome refused(ViolationCause cause, String reason) {
+        return new Refused(world, cause, reason);
     }
 
     private Outcome refusedReload(ServerName server) {
-        return refused(server + " does not run, so that its configuration cannot be reloaded");
+        return refused(
+                ViolationCause.SERVER_UNAVAILABLE,
+                server + " does not run, so that its configuration cannot be reloaded");
     }
 
     @Override
@@ -429,6 +448,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     }
 
     private Outcome refusedWithoutLeader() {
-        return refused("the meta group has no leader, so the call is not answered (503/10008)");
+        return refused(
+                ViolationCause.NO_META_LEADER, "the meta group has no leader, so the call is not answered (503/10008)");
     }
 }

@@ -36,7 +36,7 @@ final class EndStateCheck extends SafetyCheck {
             return;
         }
         if (end.meta().leader() == null && end.meta().size() > 0) {
-            reportEndState("the meta group has no leader");
+            report(ViolationCause.ENDS_WITHOUT_META_LEADER, "the meta group has no leader");
         }
         expected.servers().forEach(this::checkServer);
         checkMetaPeers();
@@ -45,7 +45,9 @@ final class EndStateCheck extends SafetyCheck {
             checkWritableStreamsStayWritable();
         } else {
             if (!end.meta().loweredQuorums().isEmpty()) {
-                reportEndState("the quorum of " + end.meta().loweredQuorums().keySet() + " is still lowered");
+                report(
+                        ViolationCause.QUORUM_STILL_LOWERED,
+                        "the quorum of " + end.meta().loweredQuorums().keySet() + " is still lowered");
             }
             end.streams().values().forEach(this::checkStream);
         }
@@ -56,7 +58,7 @@ final class EndStateCheck extends SafetyCheck {
             Action action = action();
             if (action.is(PREVENTS_REJOIN)) {
                 report(
-                        SafetyRule.BRIDGE,
+                        ViolationCause.FAILOVER_NOT_REVERSIBLE,
                         action.describe() + " cannot be undone when site " + trace.lostSite()
                                 + " returns with its data");
             }
@@ -73,7 +75,7 @@ final class EndStateCheck extends SafetyCheck {
             boolean wasWritable = stream.canElectLeader(trace.start().reachableServers());
             if (wasWritable && (streamAtEnd == null || streamAtEnd.leader() == null)) {
                 report(
-                        SafetyRule.END,
+                        ViolationCause.STREAM_NO_LONGER_WRITABLE,
                         stream.id(),
                         stream.id() + " accepted writes at the beginning, but does not at the end");
             }
@@ -86,17 +88,19 @@ final class EndStateCheck extends SafetyCheck {
             return;
         }
         boolean isPeer = end.meta().peers().contains(server);
-        if (goal != ServerGoal.GONE && !isPeer) {
-            reportEndState(
-                    trace.start().meta().peers().contains(server)
-                            ? server + " was a member of the meta group, but is no longer"
-                            : server + " is not a running member of the meta group");
+        boolean isMissing = goal != ServerGoal.GONE && !isPeer;
+        if (isMissing && trace.start().meta().peers().contains(server)) {
+            report(ViolationCause.PEER_LOST, server + " was a member of the meta group, but is no longer");
+        } else if (isMissing) {
+            report(ViolationCause.PEER_NOT_JOINED, server + " is not a running member of the meta group");
         } else if (goal == ServerGoal.RUNS
                 && reachable.contains(server)
                 && end.removed().contains(server)) {
-            reportEndState(server + " is not a running member of the meta group");
+            report(ViolationCause.PEER_NOT_JOINED, server + " is not a running member of the meta group");
         } else if (goal == ServerGoal.GONE && reachable.contains(server)) {
-            reportEndState(server + (isPeer ? " is still a member of the meta group" : " still runs"));
+            report(
+                    ViolationCause.LEAVING_SERVER_RUNS,
+                    server + (isPeer ? " is still a member of the meta group" : " still runs"));
         }
     }
 
@@ -107,18 +111,24 @@ final class EndStateCheck extends SafetyCheck {
         for (ServerName peer : end.meta().peers()) {
             Role role = roleOf(peer);
             if (!reachable.contains(peer) && expected.servers().get(peer) != ServerGoal.STAYS) {
-                reportEndState(peer + " is still a member of the meta group, but does not run");
+                report(
+                        ViolationCause.DEAD_PEER_REMAINS,
+                        peer + " is still a member of the meta group, but does not run");
             }
             if (role != null
                     && role.votesOnly()
                     && !expected.allowedStandbys().contains(role)
                     && !(role == Role.ARBITER && isLastServer)) {
-                reportEndState(role.title() + " " + peer + " is still a member of the meta group");
+                report(
+                        ViolationCause.STANDBY_REMAINS,
+                        role.title() + " " + peer + " is still a member of the meta group");
             }
         }
         for (Node node : end.nodes().values()) {
             if (node.state() == Node.State.DISABLED && (expected.isLeaving(node.name()) || !wasDisabled(node))) {
-                reportEndState(node.name() + " was removed but still runs, with its JetStream disabled");
+                report(
+                        ViolationCause.REMOVED_SERVER_RUNS,
+                        node.name() + " was removed but still runs, with its JetStream disabled");
             }
         }
     }
@@ -143,15 +153,18 @@ final class EndStateCheck extends SafetyCheck {
         var others = new TreeSet<>(reachable);
         drained.forEach(others::remove);
         if (!end.canElectMetaLeader(others)) {
-            reportEndState("the meta group has no quorum without " + drained);
+            report(ViolationCause.DRAINED_SERVER_NEEDED, "the meta group has no quorum without " + drained);
         }
         if (drained.contains(end.meta().leader())) {
-            reportEndState(end.meta().leader() + " leads the meta group");
+            report(ViolationCause.DRAINED_SERVER_NEEDED, end.meta().leader() + " leads the meta group");
         }
         for (StreamGroup stream : end.streams().values()) {
             boolean hasQuorum = stream.canElectLeader(reachable);
             if (drained.contains(stream.leader()) || (hasQuorum && !stream.canElectLeader(others))) {
-                report(SafetyRule.END, stream.id(), stream.id() + " still needs one of " + drained);
+                report(
+                        ViolationCause.DRAINED_SERVER_NEEDED,
+                        stream.id(),
+                        stream.id() + " still needs one of " + drained);
             }
         }
     }
@@ -173,13 +186,13 @@ final class EndStateCheck extends SafetyCheck {
             return; // the rule WORSE covers this stream
         }
         if (stream.leader() == null) {
-            report(SafetyRule.END, stream.id(), stream.id() + " does not accept writes");
+            report(ViolationCause.STREAM_NOT_WRITABLE, stream.id(), stream.id() + " does not accept writes");
             return;
         }
         ExpectedEndState.StreamGoal goal = expected.streams().get(stream.id());
         if (goal != null && (stream.replicas() != goal.replicas() || !Tag.areEquivalent(stream.tags(), goal.tags()))) {
             report(
-                    SafetyRule.END,
+                    ViolationCause.STREAM_GOAL_MISSED,
                     stream.id(),
                     stream.id() + " should have " + goal.replicas() + " replicas with the tags " + goal.tags()
                             + ", but has " + stream.replicas() + " with " + stream.tags());
@@ -208,7 +221,7 @@ final class EndStateCheck extends SafetyCheck {
                     .map(Map.Entry::getKey)
                     .toList();
             report(
-                    SafetyRule.END,
+                    ViolationCause.STREAM_UNDER_REPLICATED,
                     stream.id(),
                     stream.id() + " does not get " + Messages.formatCount(stream.replicas(), "current replica")
                             + (lacking.isEmpty()
@@ -234,9 +247,5 @@ final class EndStateCheck extends SafetyCheck {
                 && members.size() == stream.replicas()
                 && trace.start().reachableServers().containsAll(members)
                 && reachable.containsAll(members);
-    }
-
-    private void reportEndState(String sentence) {
-        report(SafetyRule.END, sentence);
     }
 }

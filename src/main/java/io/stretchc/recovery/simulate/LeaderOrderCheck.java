@@ -26,7 +26,8 @@ final class LeaderOrderCheck {
             if (action.is(DISTURBS_LEADERS) && lastLeaderMove >= 0) {
                 return Optional.of(new Violation(
                         step,
-                        SafetyRule.LEADERS_LAST,
+                        ViolationCause.LEADER_MOVE_UNDONE,
+                        /* stream= */ null,
                         action.describe() + " comes after "
                                 + plan.get(lastLeaderMove).action().describe() + ", which may undo it"));
             }

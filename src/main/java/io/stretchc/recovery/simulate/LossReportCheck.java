@@ -32,7 +32,9 @@ final class LossReportCheck extends SafetyCheck {
             // A reachable peer without a replica holds nothing, although it can vote.
             SortedMap<ServerName, Replica> survivingReplicas = stream.replicasWithData(reachable);
             if (entry == null && survivingReplicas.size() < Quorum.of(Math.max(1, groupSize(stream)))) {
-                reportMismatch(stream.id() + " lost its majority, but the loss report does not name it");
+                report(
+                        ViolationCause.LOSS_NOT_REPORTED,
+                        stream.id() + " lost its majority, but the loss report does not name it");
             } else if (entry != null) {
                 checkEntry(stream, survivingReplicas, entry);
             }
@@ -90,6 +92,6 @@ final class LossReportCheck extends SafetyCheck {
     }
 
     private void reportMismatch(String sentence) {
-        report(SafetyRule.LOSS_REPORT, sentence);
+        report(ViolationCause.LOSS_MISREPORTED, sentence);
     }
 }

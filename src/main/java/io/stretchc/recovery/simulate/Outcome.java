@@ -1,5 +1,7 @@
 package io.stretchc.recovery.simulate;
 
+import java.util.Optional;
+
 /** The result of applying an action to a {@link World}. */
 public sealed interface Outcome {
     /** Returns the world after the action. */
@@ -10,9 +12,14 @@ public sealed interface Outcome {
         return "";
     }
 
+    /** Returns the typed form of {@link #reason}; empty if the action had its effect. */
+    default Optional<ViolationCause> cause() {
+        return Optional.empty();
+    }
+
     /** Returns whether a plan can continue. */
     default boolean isSuccess() {
-        return reason().isEmpty();
+        return cause().isEmpty();
     }
 
     /** The action had its intended effect. */
@@ -22,8 +29,18 @@ public sealed interface Outcome {
     record AlreadyDone(World world) implements Outcome {}
 
     /** The server refuses; nothing changed. */
-    record Refused(World world, String reason) implements Outcome {}
+    record Refused(World world, ViolationCause failure, String reason) implements Outcome {
+        @Override
+        public Optional<ViolationCause> cause() {
+            return Optional.of(failure);
+        }
+    }
 
     /** The request is never answered, and waiting does not help. The world may have changed. */
-    record Stuck(World world, String reason) implements Outcome {}
+    record Stuck(World world, ViolationCause failure, String reason) implements Outcome {
+        @Override
+        public Optional<ViolationCause> cause() {
+            return Optional.of(failure);
+        }
+    }
 }

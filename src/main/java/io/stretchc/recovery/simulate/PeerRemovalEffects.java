@@ -20,10 +20,14 @@ record PeerRemovalEffects(World world) {
             return new AlreadyDone(world);
         }
         if (world.meta().leader() == null) {
-            return new Refused(world, "the meta group has no leader, so a removal is not answered (503/10008)");
+            return new Refused(
+                    world,
+                    ViolationCause.NO_META_LEADER,
+                    "the meta group has no leader, so a removal is not answered (503/10008)");
         }
         if (!world.meta().peers().contains(server)) {
-            return new Refused(world, server + " is not a member of the cluster (400/10044)");
+            return new Refused(
+                    world, ViolationCause.NOT_A_META_PEER, server + " is not a member of the cluster (400/10044)");
         }
         World after = world.with(world.meta().withoutPeer(server)).removed(server);
         Node node = world.nodes().get(server);

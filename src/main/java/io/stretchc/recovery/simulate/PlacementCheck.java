@@ -44,7 +44,10 @@ final class PlacementCheck extends SafetyCheck {
             return;
         }
         if (!isTopologyChange && !uniqueTagOf(before).equals(uniqueTagOf(after))) {
-            reportOnce(SafetyRule.TAGS, server.text(), server + " would have another unique tag than it had");
+            reportOnce(
+                    ViolationCause.UNIQUE_TAG_CHANGED,
+                    server.text(),
+                    server + " would have another unique tag than it had");
         }
         for (StreamGroup stream :
                 (isTopologyChange ? judged : before()).streams().values()) {
@@ -52,7 +55,9 @@ final class PlacementCheck extends SafetyCheck {
                     && before.tags().containsAll(stream.tags())
                     && !after.tags().containsAll(stream.tags())) {
                 reportOnce(
-                        SafetyRule.TAGS, stream.id(), stream.id() + " would stay on " + server + ", without its tags");
+                        ViolationCause.REPLICA_ON_UNMATCHED_SERVER,
+                        stream.id(),
+                        stream.id() + " would stay on " + server + ", without its tags");
             }
         }
     }
@@ -71,7 +76,7 @@ final class PlacementCheck extends SafetyCheck {
             if (countDuplicateUniqueTags(world, s)
                     > (start == null ? 0 : countDuplicateUniqueTags(trace.start(), start))) {
                 reportOnce(
-                        SafetyRule.UNIQUE,
+                        ViolationCause.DUPLICATE_UNIQUE_TAG,
                         s.id(),
                         s.id() + " would have two replicas with the same unique tag: "
                                 + s.peers().keySet());
@@ -94,7 +99,7 @@ final class PlacementCheck extends SafetyCheck {
             boolean wasWritable = start.canElectLeader(reachableAtStart);
             if (wasWritable && (current == null || !current.canElectLeader(world.reachableServers()))) {
                 reportOnce(
-                        SafetyRule.WORSE,
+                        ViolationCause.WRITES_INTERRUPTED,
                         start.id(),
                         start.id() + " accepted writes at the beginning, but does not after " + action().describe());
             }
@@ -113,11 +118,11 @@ final class PlacementCheck extends SafetyCheck {
         long requiredReplicas = Math.min(
                 wanted, start.replicasWithData(trace.start().reachableServers()).size());
         if (current == null || current.replicasWithData(end.reachableServers()).size() < requiredReplicas) {
-            reportOnce(SafetyRule.WORSE, start.id(), start.id() + " has fewer copies than it had");
+            reportOnce(ViolationCause.FEWER_REPLICAS, start.id(), start.id() + " has fewer copies than it had");
         } else if (countSites(end, current) < countSites(trace.start(), start)
                 && !trace.losses().containsKey(start.id())) {
             reportOnce(
-                    SafetyRule.WORSE,
+                    ViolationCause.FEWER_SITES,
                     start.id(),
                     start.id() + " is in fewer sites than it was, but the loss report does not say so");
         }

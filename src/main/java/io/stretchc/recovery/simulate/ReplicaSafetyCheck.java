@@ -61,7 +61,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 && !stream.canElectLeader(world.reachableServers())
                 && !trace.reportsLossOf(stream)) {
             report(
-                    SafetyRule.EVICTION,
+                    ViolationCause.MOVE_ABANDONS_REPLICAS,
                     stream.id(),
                     action.describe() + " gives up copies that are out of reach, but the loss report does not say so");
         }
@@ -73,14 +73,16 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         others.remove(server);
         boolean isOnlyPeer = world.meta().size() == 1; // a single server pauses during any restart
         if (!isOnlyPeer && world.meta().leader() != null && !world.canElectMetaLeader(others)) {
-            report(SafetyRule.RESTART, "without " + server + " the meta group has no quorum, while it is restarted");
+            report(
+                    ViolationCause.RESTART_COSTS_META_QUORUM,
+                    "without " + server + " the meta group has no quorum, while it is restarted");
         }
         for (StreamGroup stream : world.streams().values()) {
             boolean needsOtherPeers =
                     stream.peers().containsKey(server) && stream.peers().size() > 2;
             if (needsOtherPeers && stream.leader() != null && !stream.canElectLeader(others)) {
                 report(
-                        SafetyRule.RESTART,
+                        ViolationCause.RESTART_COSTS_STREAM_QUORUM,
                         "without " + server + " " + stream.id() + " has no quorum, while it is restarted");
             }
         }
@@ -97,7 +99,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 .filter(n -> !Upgrades.areCompatible(n.version(), newNode.version()))
                 .findFirst()
                 .ifPresent(other -> report(
-                        SafetyRule.RELEASES,
+                        ViolationCause.INCOMPATIBLE_VERSIONS,
                         server + " would run " + newNode.version() + " beside " + other.name() + ", which runs "
                                 + other.version() + ", and these two must not run side by side"));
     }
@@ -118,7 +120,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 : Quorum.of(stream.peers().size());
         if (safeReplicas < Math.max(1, needed)) {
             report(
-                    SafetyRule.EVICTION,
+                    ViolationCause.REMOVAL_ABANDONS_REPLICA,
                     stream.id(),
                     "the removal of " + server + " gives up a copy of " + stream.id() + ", of which " + safeReplicas
                             + " others are available, but the loss report does not say so");
@@ -134,7 +136,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 && streamAfter.canElectEmptyLeader(after.reachableServers());
         if (electsEmpty && trace.actions().stream().skip(step).anyMatch(a -> isRecreationOf(a, before))) {
             reportOnce(
-                    SafetyRule.EMPTY,
+                    ViolationCause.STREAM_REVIVED_EMPTY,
                     before.id(),
                     "the removal of " + server + " brings " + before.id()
                             + " back empty, and it accepts writes before the plan creates it anew");
@@ -152,7 +154,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 .anyMatch(e -> reachable.contains(e.getKey()) && e.getValue().isEmpty());
         if (reachable.contains(server) && !replica.isEmpty() && hasEmptyPeers) {
             report(
-                    SafetyRule.HOLDER,
+                    ViolationCause.DATA_HOLDER_LEAVES,
                     stream.id(),
                     action.describe() + " removes a copy of " + stream.id() + " while blank members of it exist");
         }
@@ -166,7 +168,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                     && stream.canElectEmptyLeader(reachable)
                     && hasUnreachableDataHolder(stream, world)) {
                 reportOnce(
-                        SafetyRule.HOLDER,
+                        ViolationCause.EMPTY_LEADER_POSSIBLE,
                         stream.id(),
                         "blank members can elect an empty leader of " + stream.id()
                                 + " while those that hold its messages are away");
@@ -179,7 +181,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                     && fullestAtStart.get().lastSequence() > 0
                     && (fullestNow.isEmpty() || fullestNow.get().compareTo(fullestAtStart.get()) < 0)) {
                 reportOnce(
-                        SafetyRule.DATA,
+                        ViolationCause.MESSAGES_LOST,
                         stream.id(),
                         "a survivor held " + stream.id() + " up to "
                                 + fullestAtStart.get().lastSequence() + ", and after "

@@ -37,7 +37,7 @@ final class ResumabilityCheck extends SafetyCheck {
                     world = outcome.world();
                 } else if (repeatedStep >= step) {
                     report(
-                            SafetyRule.SAME_END,
+                            ViolationCause.REPEATED_STEP_FAILS,
                             action().stream(),
                             "after an interruption behind "
                                     + action().describe() + ", " + action.describe() + " fails: "
@@ -51,7 +51,7 @@ final class ResumabilityCheck extends SafetyCheck {
                     && !withoutLeaders(world).equals(end)
                     && !withCanonicalPlacement(withoutLeaders(world)).equals(withCanonicalPlacement(end))) {
                 report(
-                        SafetyRule.SAME_END,
+                        ViolationCause.RESUMED_PLAN_ENDS_DIFFERENTLY,
                         action().stream(),
                         "after an interruption behind " + action().describe() + " the plan ends in another state");
                 return;

@@ -42,24 +42,24 @@ abstract class SafetyCheck {
         return trace.before(step + 1);
     }
 
-    void report(SafetyRule rule, String sentence) {
-        report(rule, null, sentence);
+    void report(ViolationCause cause, String sentence) {
+        report(cause, null, sentence);
     }
 
-    void report(SafetyRule rule, @Nullable StreamId stream, String sentence) {
-        violations.add(new Violation(step, rule, stream, sentence));
+    void report(ViolationCause cause, @Nullable StreamId stream, String sentence) {
+        violations.add(new Violation(step, cause, stream, sentence));
     }
 
     /** Reports a violation that lasts for several steps only at the first of them. */
-    void reportOnce(SafetyRule rule, String subject, String sentence) {
-        if (reportedSubjects.add(new Subject(rule, subject))) {
-            report(rule, sentence);
+    void reportOnce(ViolationCause cause, String subject, String sentence) {
+        if (reportedSubjects.add(new Subject(cause.rule(), subject))) {
+            report(cause, sentence);
         }
     }
 
-    void reportOnce(SafetyRule rule, StreamId stream, String sentence) {
-        if (reportedSubjects.add(new Subject(rule, stream.toString()))) {
-            report(rule, stream, sentence);
+    void reportOnce(ViolationCause cause, StreamId stream, String sentence) {
+        if (reportedSubjects.add(new Subject(cause.rule(), stream.toString()))) {
+            report(cause, stream, sentence);
         }
     }
 }

@@ -37,7 +37,8 @@ record SimulationTrace(
             if (outcome.isSuccess()) {
                 worlds.add(outcome.world());
             } else {
-                failure = new Violation(step, SafetyRule.WORKS, actions.get(step).stream(), outcome.reason());
+                failure = new Violation(
+                        step, outcome.cause().orElseThrow(), actions.get(step).stream(), outcome.reason());
             }
         }
         return new SimulationTrace(expected, steps, actions, entries, worlds, failure);

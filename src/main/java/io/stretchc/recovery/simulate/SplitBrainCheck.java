@@ -38,7 +38,7 @@ final class SplitBrainCheck extends SafetyCheck {
         SortedSet<ServerName> reachable = world.reachableServers();
         if (ElectionModel.of(world, reachable).canSplit()) {
             reportOnce(
-                    SafetyRule.SPLIT,
+                    ViolationCause.TWO_REACHABLE_QUORUMS,
                     "meta here",
                     "two parts of " + reachable + " could each elect a leader of the meta group");
         }
@@ -49,7 +49,10 @@ final class SplitBrainCheck extends SafetyCheck {
         var members = new TreeSet<>(partitioned); // a removed server still knows the former, larger group
         members.retainAll(trace.start().meta().peers());
         if (trace.start().canElectMetaLeader(members) && world.canElectMetaLeader(reachable)) {
-            reportOnce(SafetyRule.SPLIT, "meta", describeSplit("the meta group", partitioned, reachable));
+            reportOnce(
+                    ViolationCause.META_QUORUM_ON_BOTH_SIDES,
+                    "meta",
+                    describeSplit("the meta group", partitioned, reachable));
         }
         for (Map.Entry<StreamId, StreamGroup> entry : world.streams().entrySet()) {
             StreamGroup before = trace.start().streams().get(entry.getKey());
@@ -57,7 +60,7 @@ final class SplitBrainCheck extends SafetyCheck {
                     && before.canElectLeader(partitioned)
                     && entry.getValue().canElectLeader(reachable)) {
                 reportOnce(
-                        SafetyRule.SPLIT,
+                        ViolationCause.STREAM_QUORUM_ON_BOTH_SIDES,
                         entry.getKey(),
                         describeSplit(entry.getKey().toString(), partitioned, reachable));
             }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepConditionCheck extends SafetyCheck {
 
+    /** A way in which a step can fail, as a clause, and the violation if its postconditions do not notice it. */
+    private record Failure(ViolationCause cause, String clause) {}
+
     StepConditionCheck(SimulationTrace trace) {
         super(trace);
     }
@@ -42,53 +45,61 @@ final class StepConditionCheck extends SafetyCheck {
                 !step.after().isEmpty() && unmet(step, step.after(), before).isEmpty();
         boolean isCalled = step.after().isEmpty() || step.action().is(NEVER_SKIPPED);
         if (isCalled || !isSkipped) {
-            reportUnmet(SafetyRule.BEFORE, step, step.before(), before, "can never begin");
+            reportUnmet(ViolationCause.STEP_NEVER_BEGINS, step, step.before(), before, "can never begin");
         }
         if (isCalled) {
-            reportUnmet(SafetyRule.BEFORE, step, step.before(), after, "can never begin again after an interruption");
+            reportUnmet(
+                    ViolationCause.STEP_NEVER_RESUMES,
+                    step,
+                    step.before(),
+                    after,
+                    "can never begin again after an interruption");
         }
-        reportUnmet(SafetyRule.AFTER, step, step.after(), after, "never ends");
+        reportUnmet(ViolationCause.STEP_NEVER_ENDS, step, step.after(), after, "never ends");
         checkEffectIsObservable(step, before, after);
     }
 
     /** Reports the conditions that never become true in a world, however long {@code apply} waits. */
-    private void reportUnmet(SafetyRule rule, Step step, List<Condition> conditions, World after, String consequence) {
+    private void reportUnmet(
+            ViolationCause cause, Step step, List<Condition> conditions, World after, String consequence) {
         String prefix = step.action().describe() + " " + consequence + ", because this never becomes true: ";
         unmet(step, conditions, after.afterElection().settled())
-                .forEach(unmet -> report(rule, unmet.stream(), prefix + unmet.describe()));
+                .forEach(unmet -> report(cause, unmet.stream(), prefix + unmet.describe()));
     }
 
     private void checkEffectIsObservable(Step step, World before, World after) {
         String phrase = step.action().describe();
         if (step.after().isEmpty()) {
             if (step.action().completionEvidence() == Action.CompletionEvidence.REPLY) {
-                report(SafetyRule.EFFECT, "nothing shows that " + phrase + " had its effect");
+                report(ViolationCause.NO_POSTCONDITIONS, "nothing shows that " + phrase + " had its effect");
             }
             return;
         }
         if (unmet(step, step.after(), before, DeadPeerStatus.STILL_CURRENT).isEmpty()
                 && !snapshotOf(before.settled()).equals(snapshotOf(after))) {
-            report(SafetyRule.EFFECT, phrase + " would be skipped: the conditions after it already hold before it");
+            report(
+                    ViolationCause.STEP_SKIPPED,
+                    phrase + " would be skipped: the conditions after it already hold before it");
         }
-        for (Map.Entry<String, World> failure :
+        for (Map.Entry<Failure, World> failure :
                 worldsWithoutEffect(step.action(), before, after).entrySet()) {
             if (unmet(step, step.after(), failure.getValue()).isEmpty()) {
                 report(
-                        SafetyRule.EFFECT,
+                        failure.getKey().cause(),
                         "the conditions after " + phrase + " do not show its effect: they also hold "
-                                + failure.getKey());
+                                + failure.getKey().clause());
             }
         }
     }
 
-    /** Returns worlds in which a step has failed, each under a clause that describes the failure. */
-    private Map<String, World> worldsWithoutEffect(Action action, World before, World after) {
-        var failure = new LinkedHashMap<String, World>();
+    /** Returns worlds in which a step has failed. */
+    private Map<Failure, World> worldsWithoutEffect(Action action, World before, World after) {
+        var failure = new LinkedHashMap<Failure, World>();
         StreamGroup stream = after.stream(action.stream());
         if (action.is(MOVES_LEADER)) {
             findOtherLeader(action, before, stream)
                     .ifPresent(other -> failure.put(
-                            "if " + other + " leads",
+                            new Failure(ViolationCause.ACCEPTS_OTHER_LEADER, "if " + other + " leads"),
                             stream == null
                                     ? after.with(after.meta().withLeader(other))
                                     : after.with(stream.withLeader(other))));
@@ -96,18 +107,24 @@ final class StepConditionCheck extends SafetyCheck {
         for (ServerName server : action.awaitedMembers()) {
             Node node = after.nodes().get(server);
             if (node != null) {
-                failure.put("if " + server + " does not answer", after.with(node.withState(Node.State.DOWN)));
+                failure.put(
+                        new Failure(ViolationCause.ACCEPTS_UNREACHABLE_SERVER, "if " + server + " does not answer"),
+                        after.with(node.withState(Node.State.DOWN)));
             }
         }
         for (SiteName site : action.lostSites()) {
             after.nodes().values().stream()
                     .filter(n -> site.equals(n.site()))
                     .forEach(n -> failure.put(
-                            "if " + n.name() + " of site " + site + " answers",
+                            new Failure(
+                                    ViolationCause.ACCEPTS_LOST_SERVER,
+                                    "if " + n.name() + " of site " + site + " answers"),
                             after.withStartedServer(n.withState(Node.State.UP))));
         }
         if (stream != null && (action.is(WAITS) || action.is(RECREATES_STREAM))) {
-            failure.put("if the stream has no leader", after.with(stream.withLeader(null)));
+            failure.put(
+                    new Failure(ViolationCause.ACCEPTS_LEADERLESS_STREAM, "if the stream has no leader"),
+                    after.with(stream.withLeader(null)));
             if (mustHaveMessages(stream, action)) {
                 addWorldsWithLostMessages(failure, stream, after);
             }
@@ -115,14 +132,16 @@ final class StepConditionCheck extends SafetyCheck {
         return failure;
     }
 
-    private static void addWorldsWithLostMessages(Map<String, World> failure, StreamGroup stream, World after) {
+    private static void addWorldsWithLostMessages(Map<Failure, World> failure, StreamGroup stream, World after) {
         for (ServerName member : stream.peers().keySet()) {
             if (stream.peers().size() > 1 && after.reachableServers().contains(member)) {
-                failure.put("if " + member + " has no message", after.with(stream.withEmptyStoresOn(Set.of(member))));
+                failure.put(
+                        new Failure(ViolationCause.ACCEPTS_EMPTY_REPLICA, "if " + member + " has no message"),
+                        after.with(stream.withEmptyStoresOn(Set.of(member))));
             }
         }
         failure.put(
-                "if all messages are lost",
+                new Failure(ViolationCause.ACCEPTS_EMPTY_STREAM, "if all messages are lost"),
                 after.with(stream.withEmptyStoresOn(stream.peers().keySet())));
     }
 

@@ -50,7 +50,7 @@ final class StepOrderCheck extends SafetyCheck {
                         || trace.actions().get(0).lostSites().contains(trace.lostSite()));
         if (!startsWithCensus) {
             report(
-                    SafetyRule.CENSUS,
+                    ViolationCause.NO_CENSUS,
                     trace.lostSite() == null
                             ? "the plan does not start with a census"
                             : "the plan does not start with a census that calls site " + trace.lostSite() + " lost");
@@ -61,7 +61,7 @@ final class StepOrderCheck extends SafetyCheck {
         SiteName site = trace.lostSite() != null ? trace.lostSite() : findAbandonedSite(action, world);
         if (site != null && !world.attested().contains(site) && forcesQuorum(action, world)) {
             report(
-                    SafetyRule.ATTESTATION,
+                    ViolationCause.SITE_NOT_ATTESTED,
                     "nobody has attested that site " + site + " is gone, but " + action.describe()
                             + " relies on that: if the site is only cut off, both sides go on");
         }
@@ -101,7 +101,8 @@ final class StepOrderCheck extends SafetyCheck {
             StreamId id = action.stream();
             if (id != null && action.is(WAITS)) {
                 if (action.unavailableReplicas() > countUnreachablePeers(id, world)) {
-                    reportTooEarly(action, "it skips members that run, or do not exist");
+                    reportTooEarly(
+                            ViolationCause.WAIT_SKIPS_LIVE_PEERS, action, "it skips members that run, or do not exist");
                 } else if (action.unavailableReplicas() > 0 && moving.contains(id)) {
                     awaitingRemoval.add(id);
                 } else if (action.unavailableReplicas() == 0) {
@@ -112,33 +113,48 @@ final class StepOrderCheck extends SafetyCheck {
                 isElectionUnconfirmed = false;
             } else if (id != null && action.removedStreamPeer() != null) {
                 if (!moving.add(id) && !awaitingRemoval.remove(id)) {
-                    reportTooEarly(action, "the plan did not wait for its last change");
+                    reportTooEarly(
+                            ViolationCause.STREAM_STILL_CHANGING, action, "the plan did not wait for its last change");
                 }
             } else if (id != null && action.is(CHANGES_REPLICAS)) {
                 if (!moving.add(id)) {
-                    reportTooEarly(action, "the plan did not wait for its last move");
+                    reportTooEarly(
+                            ViolationCause.STREAM_STILL_CHANGING, action, "the plan did not wait for its last move");
                 }
                 if (isElectionUnconfirmed) {
-                    reportTooEarly(action, "the plan did not check that the meta group has a leader");
+                    reportTooEarly(
+                            ViolationCause.CHANGE_BEFORE_META_LEADER,
+                            action,
+                            "the plan did not check that the meta group has a leader");
                 }
             } else if (action.is(CHANGES_MEMBERS)) {
                 var open = new TreeSet<>(moving);
                 open.removeIf(moved ->
                         awaitingRemoval.contains(moved) && leavesStreamThroughMetaRemoval(action, moved, world));
                 if (!open.isEmpty()) {
-                    reportTooEarly(action, "the move of " + open.first() + " was not waited for");
+                    reportTooEarly(
+                            ViolationCause.META_CHANGE_DURING_MOVE,
+                            action,
+                            "the move of " + open.first() + " was not waited for");
                 }
                 if (isElectionUnconfirmed && !action.is(ADDS_VOTES)) {
-                    reportTooEarly(action, "the plan did not check that the meta group has a leader");
+                    reportTooEarly(
+                            ViolationCause.CHANGE_BEFORE_META_LEADER,
+                            action,
+                            "the plan did not check that the meta group has a leader");
                 }
                 isElectionUnconfirmed |= action.is(ADDS_VOTES) && world.meta().leader() == null;
             }
         }
         if (trace.failure() == null && isElectionUnconfirmed) {
-            report(SafetyRule.ONE_CHANGE, "the plan ends without checking that the meta group has a leader");
+            report(
+                    ViolationCause.END_BEFORE_META_LEADER,
+                    "the plan ends without checking that the meta group has a leader");
         }
         if (trace.failure() == null && !moving.isEmpty()) {
-            report(SafetyRule.ONE_CHANGE, "the plan ends before the move of " + moving.first() + " is confirmed");
+            report(
+                    ViolationCause.END_DURING_MOVE,
+                    "the plan ends before the move of " + moving.first() + " is confirmed");
         }
     }
 
@@ -161,8 +177,8 @@ final class StepOrderCheck extends SafetyCheck {
                 && stream.peers().containsKey(world.nameOf(leaving.id()));
     }
 
-    private void reportTooEarly(Action action, String reason) {
-        report(SafetyRule.ONE_CHANGE, action.describe() + " comes too early: " + reason);
+    private void reportTooEarly(ViolationCause cause, Action action, String reason) {
+        report(cause, action.describe() + " comes too early: " + reason);
     }
 
     private void checkLeaderWasMovedAway(Action action, World world) {
@@ -176,7 +192,7 @@ final class StepOrderCheck extends SafetyCheck {
                 && world.meta().peers().contains(leaving)
                 && (metaLeaderCandidates.isEmpty() || metaLeaderCandidates.contains(leaving))) {
             report(
-                    SafetyRule.LEADER_OFF,
+                    ViolationCause.LEAVING_SERVER_MAY_LEAD,
                     action.describe()
                             + " may hit the leader of the meta group, which was not moved to another server before");
         }
@@ -190,7 +206,9 @@ final class StepOrderCheck extends SafetyCheck {
                 && node.role() == Role.SERVER
                 && world.meta().peers().contains(node.name())
                 && !trace.expected().isLeaving(node.name())) {
-            report(SafetyRule.NOT_OURS, action.describe() + " removes a server that is to stay a member");
+            report(
+                    ViolationCause.REMOVES_STAYING_SERVER,
+                    action.describe() + " removes a server that is to stay a member");
         }
     }
 
@@ -198,7 +216,7 @@ final class StepOrderCheck extends SafetyCheck {
         StreamGroup stream = before().stream(action.stream());
         if (stream != null && action.awaitedReplicas() > stream.replicas()) {
             report(
-                    SafetyRule.MOVE_ONLY,
+                    ViolationCause.AWAITS_TOO_MANY_REPLICAS,
                     stream.id() + " has " + stream.replicas() + " replicas, and " + action.awaitedReplicas()
                             + " are waited for, which would require scaling it");
         }

@@ -31,7 +31,9 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
     Outcome move(List<String> wanted) {
         List<String> tags = Tag.normalizeAll(wanted);
         if (world.meta().leader() == null) {
-            return refused("the meta group has no leader, so the update is not answered (503/10008)");
+            return refused(
+                    ViolationCause.NO_META_LEADER,
+                    "the meta group has no leader, so the update is not answered (503/10008)");
         }
         List<ServerName> target = world.choosePeers(stream.peers().keySet(), tags, stream.replicas());
         boolean isPlaced = tags.equals(stream.tags())
@@ -47,21 +49,27 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return new AlreadyDone(world);
         }
         if (!hasQuorum && stream.replicasWithData(reachable).isEmpty()) {
-            return stuck(stream.id() + " has no copy left, so an update of it is never answered");
+            return stuck(
+                    ViolationCause.STREAM_WITHOUT_QUORUM,
+                    stream.id() + " has no copy left, so an update of it is never answered");
         }
         if (stream.change() == PeerChange.STUCK) {
-            return refused(stream.id() + " is still being reconfigured (400/10124, 400/10226)");
+            return refused(
+                    ViolationCause.STREAM_STUCK, stream.id() + " is still being reconfigured (400/10124, 400/10226)");
         }
         if (!hasQuorum && ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version())) {
             World stored = world.with(stream.withTags(tags).withPeers(stream.peers(), null, PeerChange.STUCK));
             return new Stuck(
                     stored,
+                    ViolationCause.UPDATE_BEFORE_REMOVALS,
                     stream.id() + " has no quorum, and " + world.version()
                             + " does not answer an update before the dead members are removed");
         }
         if (target.size() < stream.replicas()) {
-            return refused("no suitable peers for the placement " + tags + " of " + stream.id() + ": it takes "
-                    + stream.replicas() + ", and there are " + target + " (400/10005)");
+            return refused(
+                    ViolationCause.NO_SUITABLE_PEERS,
+                    "no suitable peers for the placement " + tags + " of " + stream.id() + ": it takes "
+                            + stream.replicas() + ", and there are " + target + " (400/10005)");
         }
         var peers = new TreeMap<>(stream.peers());
         peers.keySet().retainAll(reachable);
@@ -79,13 +87,17 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return new AlreadyDone(world);
         }
         if (world.meta().leader() == null) {
-            return refused("the meta group has no leader, so the update is not answered (503/10008)");
+            return refused(
+                    ViolationCause.NO_META_LEADER,
+                    "the meta group has no leader, so the update is not answered (503/10008)");
         }
         boolean hasQuorum = stream.canElectLeader(reachable);
         if (!hasQuorum
                 && (stream.replicasWithData(reachable).isEmpty()
                         || ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version()))) {
-            return stuck(stream.id() + " has no quorum, so an update of it is not answered");
+            return stuck(
+                    ViolationCause.STREAM_WITHOUT_QUORUM,
+                    stream.id() + " has no quorum, so an update of it is not answered");
         }
         var remaining = new ArrayList<ServerName>();
         stream.peers().keySet().stream()
@@ -96,7 +108,9 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         while (remaining.size() < wanted) {
             Optional<ServerName> candidate = world.chooseAdditionalPeer(remaining, null, stream.tags());
             if (candidate.isEmpty()) {
-                return refused("no suitable peers for " + wanted + " replicas of " + stream.id() + " (400/10005)");
+                return refused(
+                        ViolationCause.NO_SUITABLE_PEERS,
+                        "no suitable peers for " + wanted + " replicas of " + stream.id() + " (400/10005)");
             }
             remaining.add(candidate.get());
         }
@@ -117,13 +131,17 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return new AlreadyDone(world);
         }
         if (world.meta().leader() == null) {
-            return refused("the meta group has no leader, so the removal is not answered (503/10008)");
+            return refused(
+                    ViolationCause.NO_META_LEADER,
+                    "the meta group has no leader, so the removal is not answered (503/10008)");
         }
         if (stream.change() == PeerChange.STUCK) {
-            return refused(stream.id() + " is still being reconfigured (400/10124, 400/10226)");
+            return refused(
+                    ViolationCause.STREAM_STUCK, stream.id() + " is still being reconfigured (400/10124, 400/10226)");
         }
         if (!stream.canElectLeader(reachable)) {
-            return stuck(stream.id() + " has no quorum, so no member can leave it");
+            return stuck(
+                    ViolationCause.STREAM_WITHOUT_QUORUM, stream.id() + " has no quorum, so no member can leave it");
         }
         var remaining = new TreeSet<>(stream.peers().keySet());
         remaining.remove(server);
@@ -134,12 +152,15 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (added.isEmpty() && !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(world.version())) {
             return new Stuck(
                     world.with(stream.withoutPeer(server, stream.change()).withLeader(null)),
+                    ViolationCause.NO_SUITABLE_PEERS,
                     "no other server has the tags " + stream.tags() + " of " + stream.id() + ": 503/10075, and "
                             + world.version() + " removes the member all the same");
         }
         if (added.isEmpty()) {
-            return refused("no other server has the tags " + stream.tags() + " of " + stream.id()
-                    + " and a unique tag of its own (503/10075)");
+            return refused(
+                    ViolationCause.NO_SUITABLE_PEERS,
+                    "no other server has the tags " + stream.tags() + " of " + stream.id()
+                            + " and a unique tag of its own (503/10075)");
         }
         return new Done(world.with(stream.withoutPeer(server, stream.change())
                 .withAddedPeers(List.of(added.get()), PeerChange.REPLACING)));
@@ -148,11 +169,14 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
     /** Waits for a leader and enough current replicas. The peers that a move has replaced leave. */
     Outcome await(int replicas) {
         if (stream.change() == PeerChange.STUCK) {
-            return stuck(stream.id() + " stays as it is: no update of it is answered any more");
+            return stuck(
+                    ViolationCause.STREAM_STUCK, stream.id() + " stays as it is: no update of it is answered any more");
         }
         if (!stream.canElectLeader(reachable)) {
-            return stuck(stream.id() + " elects no leader: that needs " + stream.quorum() + " of "
-                    + stream.peers().keySet());
+            return stuck(
+                    ViolationCause.STREAM_WITHOUT_QUORUM,
+                    stream.id() + " elects no leader: that needs " + stream.quorum() + " of "
+                            + stream.peers().keySet());
         }
         var peers = new TreeMap<ServerName, Replica>(stream.peers());
         if (stream.change() == PeerChange.FILLING) {
@@ -176,8 +200,10 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         long currentReplicas =
                 peers.keySet().stream().filter(s -> reachable.contains(s)).count();
         if (currentReplicas < replicas) {
-            return stuck(stream.id() + " has " + currentReplicas + " of " + replicas
-                    + " replicas, and no other server matches " + stream.tags());
+            return stuck(
+                    ViolationCause.NO_SUITABLE_PEERS,
+                    stream.id() + " has " + currentReplicas + " of " + replicas
+                            + " replicas, and no other server matches " + stream.tags());
         }
         StreamGroup filled = stream.withPeers(peers, stream.leader(), PeerChange.NONE);
         return filled.equals(stream) ? new AlreadyDone(world) : new Done(world.with(filled));
@@ -194,12 +220,16 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return new AlreadyDone(world);
         }
         if (world.meta().leader() == null) {
-            return refused("the meta group has no leader, so nothing can be created (503/10008)");
+            return refused(
+                    ViolationCause.NO_META_LEADER,
+                    "the meta group has no leader, so nothing can be created (503/10008)");
         }
         List<String> tags = Tag.normalizeAll(wanted);
         List<ServerName> target = world.choosePeers(List.of(), tags, stream.replicas());
         if (target.size() < stream.replicas()) {
-            return refused("no suitable peers for the placement " + tags + " of " + stream.id() + " (400/10005)");
+            return refused(
+                    ViolationCause.NO_SUITABLE_PEERS,
+                    "no suitable peers for the placement " + tags + " of " + stream.id() + " (400/10005)");
         }
         var peers = new TreeMap<ServerName, Replica>();
         target.forEach(s -> peers.put(s, new Replica(lastSequence)));
@@ -212,7 +242,9 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
             return new AlreadyDone(world);
         }
         if (stream.replicasWithData(reachable).values().stream().anyMatch(c -> c.lastSequence() > 0)) {
-            return refused(stream.id() + " is held by a running server, and a backup must not replace it");
+            return refused(
+                    ViolationCause.RESTORE_OVER_MESSAGES,
+                    stream.id() + " is held by a running server, and a backup must not replace it");
         }
         return new StreamEffects(world, stream.withReplicas(replicas), reachable).recreate(wanted, lastSequence);
     }
@@ -220,7 +252,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
     /** Makes the leader step down until a preferred server leads. From 2.11 on, the request names that server. */
     Outcome transferLeadership(List<ServerName> preferred) {
         if (stream.leader() == null) {
-            return refused(stream.id() + " has no leader that could step down");
+            return refused(ViolationCause.STREAM_WITHOUT_QUORUM, stream.id() + " has no leader that could step down");
         }
         if (preferred.contains(stream.leader())) {
             return new AlreadyDone(world);
@@ -232,14 +264,16 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                         && stream.peers().containsKey(s))
                 .findFirst()
                 .<Outcome>map(s -> new Done(world.with(stream.withLeader(s))))
-                .orElseGet(() -> refused("none of " + preferred + " is a current replica of " + stream.id()));
+                .orElseGet(() -> refused(
+                        ViolationCause.NO_PREFERRED_LEADER,
+                        "none of " + preferred + " is a current replica of " + stream.id()));
     }
 
-    private Outcome refused(String reason) {
-        return new Refused(world, reason);
+    private Outcome refused(ViolationCause cause, String reason) {
+        return new Refused(world, cause, reason);
     }
 
-    private Outcome stuck(String reason) {
-        return new Stuck(world, reason);
+    private Outcome stuck(ViolationCause cause, String reason) {
+        return new Stuck(world, cause, reason);
     }
 }

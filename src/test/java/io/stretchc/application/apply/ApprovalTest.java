@@ -1,7 +1,7 @@
 package io.stretchc.application.apply;
 
+import static io.stretchc.recovery.run.ApplyFailures.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
@@ -16,6 +16,7 @@ import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.SimulatedCluster;
 import io.stretchc.recovery.steps.Action;
@@ -48,7 +49,7 @@ class ApprovalTest {
     @Test
     void aResumedRunDoesNotAskForStoreCopiesThatTheJournalRecords() throws ApplyFailure {
         progress.add(new Entry.Attested(Instant.EPOCH, US, "fire", "me"));
-        assertThatThrownBy(this::consent).hasMessageContaining("--copies-made");
+        assertRefused(this::consent, Reason.CONSENT_MISSING).hasMessageContaining("--copies-made");
 
         markDone("copy-stores");
 
@@ -69,7 +70,7 @@ class ApprovalTest {
         assertThat(consent().attested()).containsEntry(US, "the building has no power");
 
         typeAtTerminal("us\n\ncopied\n");
-        assertThatThrownBy(this::consent).hasMessageContaining("needs a reason");
+        assertRefused(this::consent, Reason.ATTESTATION_WITHOUT_REASON);
     }
 
     @Test

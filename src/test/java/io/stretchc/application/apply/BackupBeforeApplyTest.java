@@ -1,8 +1,8 @@
 package io.stretchc.application.apply;
 
+import static io.stretchc.recovery.run.ApplyFailures.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
@@ -12,7 +12,7 @@ import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.cluster.status.World;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.recovery.plan.LostSite;
-import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.SimulatedCluster;
 import io.stretchc.render.BackupView;
 import java.io.InputStream;
@@ -35,8 +35,9 @@ class BackupBeforeApplyTest {
     void aStreamWithALeaderThatWasNotSavedStopsApply() {
         world.stream("foo").leader = "emea_1";
 
-        assertThatThrownBy(() -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.snapshot(), "backups"))
-                .isInstanceOf(ApplyFailure.class)
+        assertRefused(
+                        () -> BackupBeforeApply.requireStreamsWithLeader(FAILED, world.snapshot(), "backups"),
+                        Reason.BACKUP_INCOMPLETE)
                 .hasMessageContaining("APP/foo");
     }
 
@@ -59,7 +60,7 @@ class BackupBeforeApplyTest {
                 .takeUnlessPresent(backups.toString(), world.snapshot());
 
         assertThat(Directories.list(backups)).containsExactly(earlier);
-        assertThat(messages.toString()).contains("No new backup is taken");
+        assertThat(messages.toString()).contains("stretchc restore-stream", backups.toString(), "--check");
     }
 
     @Test

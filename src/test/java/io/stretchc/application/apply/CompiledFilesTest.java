@@ -12,6 +12,7 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.run.SimulatedCluster;
 import io.stretchc.recovery.simulate.BarePlans;
 import io.stretchc.recovery.steps.Action;
@@ -32,6 +33,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A topology change that was not compiled would reach no server, although every step succeeds. */
 class CompiledFilesTest {
@@ -82,7 +85,47 @@ class CompiledFilesTest {
     /** Nobody copies a file into a pod. */
     @Test
     void aManualConfigurationStepSuggestsHelmIfHelmValuesWereCompiled() throws IOException {
-        var options = new ApplyOptions(
+
+        ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
+        var renderer = new ManualStepRenderer(console(), options(), cluster);
+        ServerModel server = cluster.servers().get(0);
+        String text =
+                "put OUT/STRETCH/servers/us_1.conf, where OUT is the output directory of `stretchc compile`, in the"
+                        + " place of its configuration";
+        Step configure = manualStep(new ConfigureServer(server.name(), server.tags(), /* restart= */ false), text);
+        Step withTemporaryTags =
+                manualStep(new ConfigureServer(server.name(), List.of("temporary"), /* restart= */ false), text);
+        assertThat(renderer.render(configure)).startsWith("put " + work + "/STRETCH/servers/us_1.conf in the place");
+
+        Files.createDirectory(work.resolve("STRETCH/helm"));
+
+        assertThat(renderer.render(withTemporaryTags)).startsWith("put ");
+        assertThat(renderer.render(configure))
+                .contains("helm upgrade", work.resolve("STRETCH/helm").toString());
+    }
+
+    /** Fails if the planner words its explanation of {@code OUT} in a way that the renderer does not recognise. */
+    @ParameterizedTest
+    @ValueSource(strings = {"recover", "converge"})
+    void theOutputDirectoryReplacesItsPlaceholderAndTheExplanationOfIt(String word) {
+        PlannedScenario scenario = PlannedScenario.of(word, "2.10.27");
+        var renderer =
+                new ManualStepRenderer(console(), options(), scenario.topology().backbone());
+
+        assertThat(scenario.plan().steps())
+                .filteredOn(step -> step.byHand().instructions().contains("OUT/"))
+                .isNotEmpty()
+                .allSatisfy(step ->
+                        assertThat(renderer.render(step)).contains(work + "/").doesNotContainPattern("\\bOUT\\b"));
+    }
+
+    private Optional<Path> outdated() {
+        return CompiledFiles.findOutdated(
+                console(), work.toString(), topology.toString(), Set.of(new ServerName("us_1")));
+    }
+
+    private ApplyOptions options() {
+        return new ApplyOptions(
                 "-",
                 null,
                 null,
@@ -103,26 +146,6 @@ class CompiledFilesTest {
                 1,
                 1,
                 Connection.NONE);
-        ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
-        var renderer = new ManualStepRenderer(console(), options, cluster);
-        ServerModel server = cluster.servers().get(0);
-        String text =
-                "put OUT/STRETCH/servers/us_1.conf, where OUT is the output directory of `stretchc compile`, in the"
-                        + " place of its configuration";
-        Step configure = manualStep(new ConfigureServer(server.name(), server.tags(), /* restart= */ false), text);
-        Step withTemporaryTags =
-                manualStep(new ConfigureServer(server.name(), List.of("temporary"), /* restart= */ false), text);
-        assertThat(renderer.render(configure)).startsWith("put " + work + "/STRETCH/servers/us_1.conf in the place");
-
-        Files.createDirectory(work.resolve("STRETCH/helm"));
-
-        assertThat(renderer.render(withTemporaryTags)).startsWith("put ");
-        assertThat(renderer.render(configure)).startsWith("for pods, `helm upgrade` with the values in `" + work);
-    }
-
-    private Optional<Path> outdated() {
-        return CompiledFiles.findOutdated(
-                console(), work.toString(), topology.toString(), Set.of(new ServerName("us_1")));
     }
 
     private Console console() {

@@ -3,7 +3,9 @@ package io.stretchc.recovery.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.JsonOutput;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.codec.JournalCodec.Defect;
 import io.stretchc.recovery.codec.JournalCodec.Reading;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.RepairKind;
@@ -13,8 +15,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class JournalCodecTest {
@@ -100,42 +105,32 @@ class JournalCodecTest {
                     .isInstanceOf(Reading.Bad.class);
         }
         List<String> lines = text.lines().map(l -> l + "\n").toList();
-        assertThat(reason(lines.get(0) + String.join("", lines.subList(2, lines.size()))))
-                .startsWith("Line 2 ");
-        assertThat(reason(lines.get(0) + lines.get(0))).startsWith("Line 2 ");
-        assertThat(reason(lines.get(0) + lines.get(2) + lines.get(1))).startsWith("Line 2 ");
-        assertThat(reason(lines.get(0) + "\n" + lines.get(1))).startsWith("Line 2 ");
-        assertThat(reason(text + "\n")).startsWith("Line " + (ALL.size() + 1) + " ");
-        assertThat(reason(text.replace("somebody\",\"sum", "nobody\",\"sum")))
-                .isEqualTo(
-                        "Line 2 does not belong into a journal of `stretchc apply`: this line or the one before it was"
-                                + " changed after it was written.");
+        assertRefused(lines.get(0) + String.join("", lines.subList(2, lines.size())), Defect.OUT_OF_ORDER, 2);
+        assertRefused(lines.get(0) + lines.get(0), Defect.OUT_OF_ORDER, 2);
+        assertRefused(lines.get(0) + lines.get(2) + lines.get(1), Defect.OUT_OF_ORDER, 2);
+        assertRefused(lines.get(0) + "\n" + lines.get(1), Defect.MALFORMED, 2);
+        assertRefused(text + "\n", Defect.MALFORMED, ALL.size() + 1);
+        assertRefused(text.replace("somebody\",\"sum", "nobody\",\"sum"), Defect.EDITED, 2);
     }
 
     @Test
     void editedJournalIsRefusedWithTheLineNumber() {
         String text = text();
 
-        assertThat(reason(text.replaceFirst("(?m)^.*\"event\":\"run\".*\n", "")))
-                .startsWith("Line 2 ");
-        assertThat(reason(text.replace("\"event\":\"begin\"", "\"event\":\"began\"")))
-                .startsWith("Line 5 ");
-        assertThat(reason(text.replace("\"ms\":12", "\"ms\":\"12\""))).startsWith("Line 10 ");
-        assertThat(reason(text.replace("\"format\":1", "\"format\":2")))
-                .isEqualTo("It is of format 2, which a newer stretchc wrote; this stretchc reads format 1.");
-        assertThat(reason(text.replaceFirst("2026-01-31", "yesterday"))).startsWith("Line 1 ");
-        assertThat(reason("{}\n")).startsWith("Line 1 ");
-        assertThat(reason("no journal\n"))
-                .isEqualTo("Line 1 does not belong into a journal of `stretchc apply`: it is not JSON.");
-        assertThat(reason(text.lines().skip(1).reduce("", (a, b) -> a + b + "\n")))
-                .startsWith("Line 1 ");
+        assertRefused(text.replaceFirst("(?m)^.*\"event\":\"run\".*\n", ""), Defect.OUT_OF_ORDER, 2);
+        assertRefused(text.replace("\"event\":\"begin\"", "\"event\":\"began\""), Defect.MALFORMED, 5);
+        assertRefused(text.replace("\"ms\":12", "\"ms\":\"12\""), Defect.MALFORMED, 10);
+        assertRefused(text.replace("\"format\":1", "\"format\":2"), Defect.OTHER_FORMAT, 1);
+        assertRefused(text.replaceFirst("2026-01-31", "yesterday"), Defect.MALFORMED, 1);
+        assertRefused("{}\n", Defect.OUT_OF_ORDER, 1);
+        assertRefused("no journal\n", Defect.MALFORMED, 1);
+        assertRefused(text.lines().skip(1).reduce("", (a, b) -> a + b + "\n"), Defect.OUT_OF_ORDER, 1);
         assertThat(read(new byte[] {(byte) 0xff, '\n'})).isInstanceOf(Reading.Bad.class);
     }
 
     @Test
     void fileWithoutALineBreakIsAJournalOnlyIfItStartsLikeOne() {
-        assertThat(reason("my notes"))
-                .isEqualTo("Line 1 does not belong into a journal of `stretchc apply`: it does not begin like one.");
+        assertRefused("my notes", Defect.NOT_A_JOURNAL, 1);
         assertThat(read("\0\0\0\0")).as("zeros after a power failure").isEqualTo(good(List.of(), ""));
     }
 
@@ -149,9 +144,23 @@ class JournalCodecTest {
         }
     }
 
-    private String reason(String text) {
-        Reading reading = read(text);
-        assertThat(reading).isInstanceOf(Reading.Bad.class);
-        return ((Reading.Bad) reading).reason();
+    @Test
+    void refusalsStateTheirCause() {
+        String reasons = Stream.of(
+                        "no journal\n",
+                        "my notes",
+                        text().replace("somebody\",\"sum", "nobody\",\"sum"),
+                        text().replace("\"format\":1", "\"format\":2"))
+                .map(text -> ((Reading.Bad) read(text)).reason() + "\n")
+                .collect(Collectors.joining());
+
+        new GoldenFile(Path.of("src/test/golden/executor/journal-refusals.txt")).assertMatches(reasons);
+    }
+
+    private void assertRefused(String text, Defect defect, int line) {
+        assertThat(read(text)).isInstanceOfSatisfying(Reading.Bad.class, bad -> {
+            assertThat(bad.defect()).as(bad.reason()).isEqualTo(defect);
+            assertThat(bad.line()).isEqualTo(line);
+        });
     }
 }

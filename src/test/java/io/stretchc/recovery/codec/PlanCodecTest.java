@@ -1,10 +1,13 @@
 package io.stretchc.recovery.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.stretchc.JsonOutput;
 import io.stretchc.cluster.status.World;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.codec.InvalidPlanException.Defect;
 import io.stretchc.recovery.codec.PlanCodec.Reading;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
@@ -12,6 +15,7 @@ import io.stretchc.recovery.plan.Scenario;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,13 +53,13 @@ class PlanCodecTest {
     void editedPlanIsRefused() throws IOException {
         String yaml = codec.yaml(LostSite.recover("2.10.27"));
 
-        assertThat(reason(yaml.replace("within_seconds: 30", "within_seconds: 31")))
-                .contains("the id no longer matches");
-        assertThat(reason(yaml.replace("risk: irreversible", "risk: safe"))).contains("the id no longer matches");
-        assertThat(reason(yaml.replace("scenario:\n", "scenario: \n"))).contains("not a valid plan");
-        assertThat(reason(yaml + "more: 1\n")).contains("the id no longer matches");
-        assertThat(reason(yaml + "cluster: X\n")).contains("repeats a key");
-        assertThat(reason(yaml.replaceFirst("# A plan", "# The plan"))).contains("it does not begin like a plan");
+        assertThat(defect(yaml.replace("within_seconds: 30", "within_seconds: 31")))
+                .isEqualTo(Defect.EDITED);
+        assertThat(defect(yaml.replace("risk: irreversible", "risk: safe"))).isEqualTo(Defect.EDITED);
+        assertThat(defect(yaml.replace("scenario:\n", "scenario: \n"))).isEqualTo(Defect.MALFORMED);
+        assertThat(defect(yaml + "more: 1\n")).isEqualTo(Defect.EDITED);
+        assertThat(defect(yaml + "cluster: X\n")).isEqualTo(Defect.MALFORMED);
+        assertThat(defect(yaml.replaceFirst("# A plan", "# The plan"))).isEqualTo(Defect.NOT_A_PLAN);
     }
 
     @Test
@@ -74,28 +78,23 @@ class PlanCodecTest {
             "\u0000",
             "a: 99999999999999999999\n"
         }) {
-            assertThat(reason(text)).as(text).startsWith("This is not a valid plan");
+            assertThat(defect(text)).as(text).isIn(Defect.NOT_A_PLAN, Defect.MALFORMED, Defect.UNREADABLE_LINE);
         }
         var deep = new StringBuilder();
         for (int i = 0; i < 5000; i++) {
             deep.append("  ".repeat(Math.min(i, 100))).append("a:\n");
         }
-        assertThat(reason(deep.toString())).startsWith("This is not a valid plan");
+        assertThat(defect(deep.toString())).isEqualTo(Defect.NOT_A_PLAN);
     }
 
     @Test
     void newerPlanFormatIsDistinguishedFromDamage() throws IOException {
         String yaml = codec.yaml(LostSite.recover("2.10.27"));
 
-        assertThat(read(yaml.replace("format: 2\n", "format: 3\n")))
-                .isEqualTo(new Reading.OtherFormat(
-                        "This plan is of format 3, which a newer stretchc wrote; this stretchc reads format 2. Run"
-                                + " the same `stretchc plan` command again. If this plan was applied in part, finish it"
-                                + " with the stretchc that made it, or write the new plan to another file: it continues"
-                                + " from the state that the cluster is in."));
+        assertThat(read(yaml.replace("format: 2\n", "format: 3\n"))).isInstanceOf(Reading.OtherFormat.class);
         assertThat(read("# A plan of stretchc. Made with love.\nformat: 17\nwhatever it: [is]\n"))
                 .isInstanceOf(Reading.OtherFormat.class);
-        assertThat(reason(yaml.replace("format: 2\n", "format: 0\n"))).contains("the id no longer matches");
+        assertThat(defect(yaml.replace("format: 2\n", "format: 0\n"))).isEqualTo(Defect.EDITED);
     }
 
     @Test
@@ -108,8 +107,25 @@ class PlanCodecTest {
         assertThat(good.id()).isEqualTo(codec.id(plan));
         assertThat(good.plan().topology().hash()).isEmpty();
         assertThat(good.plan().steps()).hasSameSizeAs(plan.steps());
-        assertThat(reason(older.replace("risk: irreversible", "risk: safe"))).contains("the id no longer matches");
-        assertThat(reason(older + "more: 1\n")).contains("the id no longer matches");
+        assertThat(defect(older.replace("risk: irreversible", "risk: safe"))).isEqualTo(Defect.EDITED);
+        assertThat(defect(older + "more: 1\n")).isEqualTo(Defect.EDITED);
+    }
+
+    /** Saved plans begin with this line, so it cannot be reworded. */
+    @Test
+    void theTitleLineIsPartOfTheFormat() {
+        assertThat(codec.yaml(LostSite.recover("2.10.27")))
+                .startsWith("# A plan of stretchc. Its id covers every line below: do not edit it, plan again.\n");
+    }
+
+    @Test
+    void refusalsStateTheirCauseAndRemedy() throws IOException {
+        String header = new String(PlanCodec.headBytes(PlanCodec.UNKNOWN_ID), StandardCharsets.UTF_8);
+        var repeatedKey = (Reading.Bad) read(header + "cluster: \"X\"\ncluster: \"X\"\n");
+        var newerFormat = (Reading.OtherFormat) read(header.replace("format: 2\n", "format: 3\n"));
+
+        new GoldenFile(Path.of("src/test/golden/executor/plan-refusals.txt"))
+                .assertMatches(repeatedKey.reason() + "\n" + newerFormat.reason() + "\n");
     }
 
     @Test
@@ -132,9 +148,10 @@ class PlanCodecTest {
         return codec.read(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)), LIMIT);
     }
 
-    private String reason(String yaml) throws IOException {
-        Reading reading = read(yaml);
-        assertThat(reading).isInstanceOf(Reading.Bad.class);
-        return ((Reading.Bad) reading).reason();
+    private Defect defect(String yaml) throws IOException {
+        assertThat(read(yaml)).isInstanceOf(Reading.Bad.class);
+        var in = new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8));
+        return assertThrows(InvalidPlanException.class, () -> codec.decode(in, LIMIT))
+                .defect();
     }
 }

@@ -98,7 +98,7 @@ class ConsumerRepairsTest {
                 .asString()
                 .contains("CONSUMER.DURABLE.CREATE.foo.billing")
                 .doesNotContain("secret");
-        assertThat(reply.text()).contains("without `token`");
+        assertThat(reply.text()).contains("`token`");
     }
 
     @Test

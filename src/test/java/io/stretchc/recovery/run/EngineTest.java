@@ -1,5 +1,7 @@
 package io.stretchc.recovery.run;
 
+import static io.stretchc.recovery.run.ApplyFailures.assertRefused;
+import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,9 +20,11 @@ import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,12 +81,7 @@ class EngineTest {
         run.cluster().setServerState("us_2", Node.State.UP);
         int calls = run.cluster().calls().size();
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
-                .hasMessageContaining("`us_2` of the site `us`, which was called lost, answers.")
-                .hasMessageContaining("stop these servers and run apply again");
+        assertRefused(run::runToEnd, Reason.LOST_SERVER_RETURNED).hasMessageContaining("us_2");
         assertThat(run.cluster().calls()).hasSize(calls);
     }
 
@@ -127,9 +127,7 @@ class EngineTest {
 
         run.runToEnd();
 
-        assertThat(run.waitMessages)
-                .anyMatch(w -> w.startsWith("`us_9` is a current member of the meta group; if it was removed before,"
-                        + " nats-server refuses its name for five minutes, until 1970-01-01T00:05:"));
+        assertThat(run.waitMessages).anyMatch(w -> w.contains("us_9") && w.contains("1970-01-01T00:05:"));
     }
 
     @Test
@@ -161,12 +159,8 @@ class EngineTest {
         var run = SimulatedRun.of("recover", version);
         run.cluster().streamsWithoutReplica = List.of("orders", "usr3");
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
+        assertRefused(run::runToEnd, Reason.UNPLANNED_LOSS)
                 .hasMessageContaining("APP/orders")
-                .hasMessageContaining("Make a new plan")
                 .hasMessageNotContaining("usr3");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
     }
@@ -176,7 +170,7 @@ class EngineTest {
     void anUnreportedStreamWithOnlyAnEmptyReachablePeerPreventsRemovals() {
         var run = SimulatedRun.of("recover", "2.10.27");
         StreamState foo = run.cluster().look().streams().stream()
-                .filter(snapshot -> snapshot.name().equals("foo"))
+                .filter(stream -> stream.name().equals("foo"))
                 .findFirst()
                 .orElseThrow();
         var nothing = new StreamState.Now(null, List.of());
@@ -192,7 +186,7 @@ class EngineTest {
                     snapshot.gaps());
         };
 
-        assertThatThrownBy(run::runToEnd).hasMessageContaining("APP/orders").hasMessageContaining("Make a new plan");
+        assertRefused(run::runToEnd, Reason.UNPLANNED_LOSS).hasMessageContaining("APP/orders");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
     }
 
@@ -228,12 +222,7 @@ class EngineTest {
         run.runUntil("attest-us");
         run.cluster().setServerState("emea_2", Node.State.DOWN);
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
-                .hasMessageContaining("emea_2")
-                .hasMessageContaining("run apply again");
+        assertStopped(run::runToEnd, Reason.STEP_TIMED_OUT).hasMessageContaining("emea_2");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith("start"));
     }
 
@@ -247,15 +236,11 @@ class EngineTest {
                             .text()
                             .equals(LostSite.ids(run.scenario().plan()).get(2))) {
                 List.of("us_1", "us_2", "us_3")
-                        .forEach(snapshot -> run.cluster().setServerState(snapshot, Node.State.DOWN));
+                        .forEach(server -> run.cluster().setServerState(server, Node.State.DOWN));
             }
         };
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
-                .hasMessageContaining("waits for `us_1`, `us_2`, which ran when the step began");
+        assertStopped(run::runToEnd, Reason.REQUIRED_SERVER_UNREACHABLE).hasMessageContainingAll("us_1", "us_2");
     }
 
     @Test
@@ -263,9 +248,7 @@ class EngineTest {
         var run = SimulatedRun.of("recover", "2.10.27");
         run.cluster().driverFault = "Port 4226 is taken.";
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOf(ApplyFailure.class)
-                .hasMessageContaining("Step `start-emea_4` cannot be done: Port 4226 is taken.");
+        assertStopped(run::runToEnd, Reason.CALL_FAILED).hasMessageContainingAll("start-emea_4", "Port 4226 is taken.");
     }
 
     @Test
@@ -310,11 +293,20 @@ class EngineTest {
     @Test
     void aServerIsRestartedOnlyWhenOthersLeadItsStreams() throws Exception {
         var run = SimulatedRun.of("upgrade", "2.12.8");
+        var stepDownsBeforeLastRestart = new AtomicLong();
+        run.recorder = entry -> {
+            if (entry instanceof Entry.Done done && restartsServer(run, done.step())) {
+                stepDownsBeforeLastRestart.set(run.cluster().calls().stream()
+                        .filter(call -> call.startsWith("$JS.API.STREAM.LEADER.STEPDOWN."))
+                        .count());
+            }
+            run.cluster().record(entry);
+        };
         var leading = new TreeSet<ServerName>();
         run.cluster().snapshotFilter = seen -> {
             seen.streams().stream()
-                    .filter(snapshot -> snapshot.members().size() > 2)
-                    .flatMap(snapshot -> Stream.ofNullable(snapshot.now().leader()))
+                    .filter(stream -> stream.members().size() > 2)
+                    .flatMap(stream -> Stream.ofNullable(stream.now().leader()))
                     .filter(l -> !run.cluster().world().reachableServers().contains(l))
                     .forEach(leading::add);
             return seen;
@@ -324,8 +316,12 @@ class EngineTest {
 
         assertThat(run.violations()).isEmpty();
         assertThat(leading).isEmpty();
-        assertThat(run.cluster().journal)
-                .anyMatch(e -> e instanceof Entry.Call c && c.detail().startsWith("move the leaders of "));
+        assertThat(stepDownsBeforeLastRestart).hasPositiveValue();
+    }
+
+    private static boolean restartsServer(SimulatedRun run, StepId id) {
+        return run.scenario().plan().steps().stream()
+                .anyMatch(step -> step.id().equals(id) && step.action().restartedServer() != null);
     }
 
     /** A server that is down because of its own restart need not be reachable for that step to resume. */
@@ -404,8 +400,8 @@ class EngineTest {
 
         assertThat(run.doneSteps()).isNotEqualTo(plan);
         assertThat(run.printedLines.stream()
-                        .filter(snapshot -> snapshot.startsWith("["))
-                        .map(snapshot -> snapshot.replaceAll("^\\S+ |:.*", "")))
+                        .filter(line -> line.startsWith("["))
+                        .map(line -> line.replaceAll("^\\S+ |:.*", "")))
                 .isEqualTo(plan);
     }
 
@@ -438,12 +434,8 @@ class EngineTest {
             run.cluster().record(entry);
         };
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
-                .hasMessageContaining("was suspended for 10 s")
-                .hasMessageContaining("run 577b8058 of ann");
+        assertRefused(run::runToEnd, Reason.LOCK_LOST_WHILE_SUSPENDED)
+                .hasMessageContainingAll("10 s", "run 577b8058 of ann");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
     }
 
@@ -457,11 +449,7 @@ class EngineTest {
             run.cluster().record(entry);
         };
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.REFUSED))
-                .hasMessageContaining("run 577b8058 of ann");
+        assertRefused(run::runToEnd, Reason.LOCK_HELD).hasMessageContaining("run 577b8058 of ann");
         assertThat(run.doneSteps()).last().isEqualTo("remove-us_1");
     }
 
@@ -549,12 +537,7 @@ class EngineTest {
         run.cluster().removeExternally("emea_2");
         long startNanos = run.cluster().nanos();
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
-                .hasMessageContaining("`emea_2`")
-                .hasMessageContaining("Make a new plan");
+        assertStopped(run::runToEnd, Reason.REQUIRED_SERVER_REMOVED).hasMessageContaining("emea_2");
         assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(10));
     }
 
@@ -566,12 +549,8 @@ class EngineTest {
         run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, EngineTest::ledByAnEmptyReplica);
         long startNanos = run.cluster().nanos();
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
-                .hasMessageContaining("lacks messages that `emea_1` has")
-                .hasMessageContaining("`stretchc plan refill`");
+        assertStopped(run::runToEnd, Reason.LEADER_BEHIND_REPLICA)
+                .hasMessageContainingAll("emea_1", "stretchc plan refill");
         assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(40));
     }
 
@@ -608,7 +587,7 @@ class EngineTest {
     void aStreamWithAStalledReplicaGetsAnotherLeader() throws Exception {
         var run = SimulatedRun.of("upgrade", "2.14.10");
         Step first = run.scenario().plan().steps().stream()
-                .filter(snapshot -> snapshot.action().restartedServer() != null)
+                .filter(step -> step.action().restartedServer() != null)
                 .findFirst()
                 .orElseThrow();
         run.runUntil(first.id().text());
@@ -655,12 +634,7 @@ class EngineTest {
         run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, EngineTest::withEmptyReplicas);
         long startNanos = run.cluster().nanos();
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
-                .hasMessageContaining("holds the stream `foo`")
-                .hasMessageContaining("Make a new plan");
+        assertStopped(run::runToEnd, Reason.REQUIRED_REPLICA_LOST).hasMessageContaining("`foo`");
         assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(40));
     }
 
@@ -688,9 +662,7 @@ class EngineTest {
             return partlyReplicated(stream, Math.min(100, seconds), 600 + seconds);
         });
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOf(ApplyFailure.class)
-                .hasMessageContaining("Step `await-APP-foo` was not done");
+        assertStopped(run::runToEnd, Reason.STEP_TIMED_OUT).hasMessageContaining("await-APP-foo");
         assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(200));
     }
 
@@ -730,60 +702,60 @@ class EngineTest {
     }
 
     /** Returns the stream with followers that have only the first messages of its leader. */
-    private static StreamState partlyReplicated(StreamState snapshot, long replicated, long total) {
-        ServerName leader = snapshot.now().leader();
+    private static StreamState partlyReplicated(StreamState stream, long replicated, long total) {
+        ServerName leader = stream.now().leader();
         if (leader == null || replicated >= total) {
-            return snapshot;
+            return stream;
         }
         return new StreamState(
-                snapshot.account(),
-                snapshot.name(),
-                snapshot.config(),
-                snapshot.members().stream()
+                stream.account(),
+                stream.name(),
+                stream.config(),
+                stream.members().stream()
                         .map(m -> new Member(
                                 m.name(),
                                 m.peer(),
                                 new Member.Now(m.is(leader), false, total - replicated, Duration.ZERO)))
                         .toList(),
-                snapshot.consumers(),
+                stream.consumers(),
                 new StreamState.Now(
                         leader,
-                        snapshot.members().stream()
+                        stream.members().stream()
                                 .map(m -> Objects.requireNonNull(m.name()))
                                 .map(n -> new StreamState.Replica(n, 1, 1, 1, n.equals(leader) ? total : replicated))
                                 .toList()));
     }
 
-    private static StreamState withEmptyReplicas(StreamState snapshot) {
+    private static StreamState withEmptyReplicas(StreamState stream) {
         return new StreamState(
-                snapshot.account(),
-                snapshot.name(),
-                snapshot.config(),
-                snapshot.members(),
-                snapshot.consumers(),
+                stream.account(),
+                stream.name(),
+                stream.config(),
+                stream.members(),
+                stream.consumers(),
                 new StreamState.Now(
                         null,
-                        snapshot.now().replicas().stream()
+                        stream.now().replicas().stream()
                                 .map(c -> new StreamState.Replica(c.server(), 0, 0, 0, 0))
                                 .toList()));
     }
 
-    private static StreamState ledByAnEmptyReplica(StreamState snapshot) {
-        List<StreamState.Replica> copies = snapshot.members().stream()
+    private static StreamState ledByAnEmptyReplica(StreamState stream) {
+        List<StreamState.Replica> copies = stream.members().stream()
                 .map(m -> m.is(new ServerName("emea_1")) ? 5L : 0L)
                 .map(last -> new StreamState.Replica(new ServerName(last == 5 ? "emea_1" : "us_1"), last, 10, 1, last))
                 .distinct()
                 .toList();
-        var members = snapshot.members().stream()
+        var members = stream.members().stream()
                 .map(m -> new Member(
                         m.name(), m.peer(), new Member.Now(!m.is(new ServerName("emea_1")), false, 0, Duration.ZERO)))
                 .toList();
         return new StreamState(
-                snapshot.account(),
-                snapshot.name(),
-                snapshot.config(),
+                stream.account(),
+                stream.name(),
+                stream.config(),
                 members,
-                snapshot.consumers(),
+                stream.consumers(),
                 new StreamState.Now(new ServerName("us_1"), copies));
     }
 
@@ -795,10 +767,7 @@ class EngineTest {
         run.cluster().rejoin("us_1", "us_2", "us_3");
         run.cluster().setServerState("emea_4", Node.State.DOWN);
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOf(ApplyFailure.class)
-                .hasMessageContaining("`us_1` was removed by this plan, but is a member of the meta group again.")
-                .hasMessageContaining("Make a new plan");
+        assertStopped(run::runToEnd, Reason.REMOVED_SERVER_REJOINED).hasMessageContaining("us_1");
     }
 
     @Test
@@ -810,11 +779,7 @@ class EngineTest {
             return snapshot;
         };
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOfSatisfying(
-                        ApplyFailure.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(ApplyFailure.Kind.STOPPED))
-                .hasMessageContaining("The streams cannot be listed");
+        assertStopped(run::runToEnd, Reason.STEP_TIMED_OUT).hasMessageContaining("The streams cannot be listed");
         assertThat(run.cluster().calls()).noneMatch(call -> call.startsWith(REMOVAL));
     }
 

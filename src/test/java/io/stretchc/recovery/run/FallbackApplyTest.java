@@ -1,9 +1,10 @@
 package io.stretchc.recovery.run;
 
+import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,8 +60,7 @@ class FallbackApplyTest {
         var run = SimulatedRun.of("fallback", "2.10.27");
         run.cluster().reloadFault = "config reload not supported for ServerName";
 
-        assertThatThrownBy(run::runToEnd)
-                .isInstanceOf(ApplyFailure.class)
+        assertStopped(run::runToEnd, Reason.CALL_FAILED)
                 .hasMessageContaining("config reload not supported for ServerName");
 
         assertThat(run.cluster().writtenTags("us_3")).containsExactly("unique:us_3", "dc:1", "ha:2");

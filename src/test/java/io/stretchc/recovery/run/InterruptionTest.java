@@ -9,12 +9,15 @@ import io.stretchc.recovery.run.SimulatedCluster.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.assertj.core.description.Description;
 import org.assertj.core.description.LazyTextDescription;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,56 +31,159 @@ class InterruptionTest {
     private static final List<String> VERSIONS =
             List.of("2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.10", "2.15.3");
 
+    /** One version each with arbiters, stand-ins and a rescue. */
+    private static final List<String> TECHNIQUE_VERSIONS = List.of("2.10.27", "2.12.15", "2.15.3");
+
     /** At once, and after a rescue has expired. */
     private static final List<Duration> RESUME_DELAYS = List.of(Duration.ZERO, Duration.ofMinutes(10));
 
     private static final int SAMPLES = 6;
 
-    /** Omits temporary failovers on versions that need stand-ins, and the upgrade from the newest version. */
     static Stream<Arguments> plans() {
+        return plansOn(VERSIONS, (scenario, version) -> true);
+    }
+
+    private static Stream<Arguments> plansOn(List<String> versions, BiPredicate<String, String> selection) {
         return PlannedScenario.WORDS.stream()
-                .flatMap(w -> VERSIONS.stream()
-                        .filter(v -> !w.equals("bridge")
-                                || !List.of("2.12.15", "2.14.10").contains(v))
-                        .filter(v -> !w.equals("upgrade") || !v.equals("2.15.3"))
-                        .map(v -> Arguments.of(w, v)));
+                .flatMap(scenario -> versions.stream()
+                        .filter(version -> hasPlan(scenario, version) && selection.test(scenario, version))
+                        .map(version -> Arguments.of(scenario, version)));
     }
 
-    /** The plans on one version each with arbiters, stand-ins and a rescue. */
-    static Stream<Arguments> plansOfEachTechnique() {
-        return plans().filter(plan -> List.of("2.10.27", "2.12.15", "2.15.3").contains((String) plan.get()[1]));
+    /** There is no temporary failover on versions that need stand-ins, and no upgrade from the newest version. */
+    private static boolean hasPlan(String scenario, String version) {
+        return switch (scenario) {
+            case "bridge" -> !List.of("2.12.15", "2.14.10").contains(version);
+            case "upgrade" -> !version.equals("2.15.3");
+            default -> true;
+        };
     }
 
-    @ParameterizedTest
-    @MethodSource("plansOfEachTechnique")
-    void aPlanKilledAtAnyPointResumesToTheSameEnd(String scenario, String version) throws Exception {
-        var uninterrupted = SimulatedRun.of(scenario, version);
-        uninterrupted.runToEnd();
+    /** The sample has every kind of plan on one of {@link #TECHNIQUE_VERSIONS}, in turn, and a recovery on each. */
+    private static boolean isInSample(String scenario, String version) {
+        List<String> versions =
+                TECHNIQUE_VERSIONS.stream().filter(v -> hasPlan(scenario, v)).toList();
+        if (scenario.equals("recover")) {
+            return versions.contains(version);
+        }
+        return version.equals(versions.get(PlannedScenario.WORDS.indexOf(scenario) % versions.size()));
+    }
 
-        List<Integer> points = uninterrupted.cluster().distinctKillPoints();
-        for (int i = 0; i < points.size(); i++) {
-            assertResumesAfterKills(uninterrupted, List.of(points.get(i)), RESUME_DELAYS.get(i % RESUME_DELAYS.size()));
+    @Nested
+    class SampleOfPlans extends PlanChecks {
+        @Override
+        boolean selects(String scenario, String version) {
+            return isInSample(scenario, version);
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("plansOfEachTechnique")
-    void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String scenario, String version) throws Exception {
-        var uninterrupted = SimulatedRun.of(scenario, version);
-        uninterrupted.runToEnd();
+    @Nested
+    @Tag("exhaustive")
+    class RemainingPlans extends PlanChecks {
+        @Override
+        boolean selects(String scenario, String version) {
+            return !isInSample(scenario, version);
+        }
+    }
 
-        for (int point : uninterrupted.cluster().distinctKillPoints()) {
-            var run = new SimulatedRun(uninterrupted.scenario());
-            run.killAt(point);
-            boolean midRestore = run.isSendingBackup();
+    /** The tests that run for each selected plan. */
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    abstract static class PlanChecks {
+        abstract boolean selects(String scenario, String version);
+
+        Stream<Arguments> selectedPlans() {
+            return plansOn(VERSIONS, this::selects);
+        }
+
+        Stream<Arguments> selectedPlansOfEachTechnique() {
+            return plansOn(TECHNIQUE_VERSIONS, this::selects);
+        }
+
+        @ParameterizedTest
+        @MethodSource("selectedPlansOfEachTechnique")
+        void aPlanKilledAtAnyPointResumesToTheSameEnd(String scenario, String version) throws Exception {
+            var uninterrupted = SimulatedRun.of(scenario, version);
+            uninterrupted.runToEnd();
+
+            List<Integer> points = uninterrupted.cluster().distinctKillPoints();
+            for (int i = 0; i < points.size(); i++) {
+                assertResumesAfterKills(
+                        uninterrupted, List.of(points.get(i)), RESUME_DELAYS.get(i % RESUME_DELAYS.size()));
+            }
+        }
+
+        @ParameterizedTest
+        @MethodSource("selectedPlansOfEachTechnique")
+        void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String scenario, String version) throws Exception {
+            var uninterrupted = SimulatedRun.of(scenario, version);
+            uninterrupted.runToEnd();
+
+            for (int point : uninterrupted.cluster().distinctKillPoints()) {
+                var run = new SimulatedRun(uninterrupted.scenario());
+                run.killAt(point);
+                boolean midRestore = run.isSendingBackup();
+                run.loseJournal();
+
+                if (midRestore) {
+                    assertEndsOrKeepsPartialStream(run);
+                } else if (run.hasWorkLeft()) {
+                    assertSameEnd(
+                            uninterrupted,
+                            run,
+                            "journal lost at " + point + ", reconstructed as " + run.cluster().journal);
+                }
+            }
+        }
+
+        @ParameterizedTest
+        @MethodSource("selectedPlans")
+        void noProgressIsObservedBeforeTheFirstRun(String scenario, String version) throws Exception {
+            var run = SimulatedRun.of(scenario, version);
+
             run.loseJournal();
 
-            if (midRestore) {
-                assertEndsOrKeepsPartialStream(run);
-            } else if (run.hasWorkLeft()) {
-                assertSameEnd(
-                        uninterrupted, run, "journal lost at " + point + ", reconstructed as " + run.cluster().journal);
+            assertThat(run.cluster().journal).isEmpty();
+        }
+
+        @ParameterizedTest
+        @MethodSource("selectedPlansOfEachTechnique")
+        void aPlanKilledTwiceAtRandomPointsResumesToTheSameEnd(String scenario, String version) throws Exception {
+            var uninterrupted = SimulatedRun.of(scenario, version);
+            uninterrupted.runToEnd();
+            var random = new Random(1);
+
+            for (int i = 0; i < SAMPLES; i++) {
+                List<Integer> points = List.of(
+                        random.nextInt(uninterrupted.cluster().points()),
+                        random.nextInt(uninterrupted.cluster().points()));
+                assertResumesAfterKills(uninterrupted, points, RESUME_DELAYS.get(i % RESUME_DELAYS.size()));
             }
+        }
+
+        /** The first attempt of every request is lost, or its reply is. */
+        @ParameterizedTest
+        @MethodSource("selectedPlans")
+        void lostRequestsAndRepliesAreRetried(String scenario, String version) throws Exception {
+            var uninterrupted = SimulatedRun.of(scenario, version);
+            uninterrupted.runToEnd();
+
+            for (Fault loss : List.of(Fault.REQUESTS_ARE_LOST, Fault.REPLIES_ARE_LOST)) {
+                var run = new SimulatedRun(uninterrupted.scenario());
+                run.cluster().injectFault(loss);
+                assertSameEnd(uninterrupted, run, loss.toString());
+            }
+        }
+
+        /** The only accepted violation is the stream that lost all replicas and that no plan recreates. */
+        @ParameterizedTest
+        @MethodSource("selectedPlans")
+        void anUninterruptedPlanLosesNoMessagesAndMeetsItsInvariants(String scenario, String version) throws Exception {
+            var run = SimulatedRun.of(scenario, version);
+
+            run.runToEnd();
+
+            assertThat(run.cluster().harm()).isEmpty();
+            assertThat(run.violations()).allMatch(b -> b.contains("APP/usr3"));
         }
     }
 
@@ -91,31 +197,6 @@ class InterruptionTest {
             assertThat(e.kind()).isEqualTo(ApplyFailure.Kind.STOPPED);
         }
         assertThat(run.cluster().harm()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @MethodSource("plans")
-    void noProgressIsObservedBeforeTheFirstRun(String scenario, String version) throws Exception {
-        var run = SimulatedRun.of(scenario, version);
-
-        run.loseJournal();
-
-        assertThat(run.cluster().journal).isEmpty();
-    }
-
-    @ParameterizedTest
-    @MethodSource("plansOfEachTechnique")
-    void aPlanKilledTwiceAtRandomPointsResumesToTheSameEnd(String scenario, String version) throws Exception {
-        var uninterrupted = SimulatedRun.of(scenario, version);
-        uninterrupted.runToEnd();
-        var random = new Random(1);
-
-        for (int i = 0; i < SAMPLES; i++) {
-            List<Integer> points = List.of(
-                    random.nextInt(uninterrupted.cluster().points()),
-                    random.nextInt(uninterrupted.cluster().points()));
-            assertResumesAfterKills(uninterrupted, points, RESUME_DELAYS.get(i % RESUME_DELAYS.size()));
-        }
     }
 
     @Tag("exhaustive")
@@ -133,20 +214,6 @@ class InterruptionTest {
                     assertResumesAfterKills(uninterrupted, List.of(first, second), resumeDelay);
                 }
             }
-        }
-    }
-
-    /** The first attempt of every request is lost, or its reply is. */
-    @ParameterizedTest
-    @MethodSource("plans")
-    void lostRequestsAndRepliesAreRetried(String scenario, String version) throws Exception {
-        var uninterrupted = SimulatedRun.of(scenario, version);
-        uninterrupted.runToEnd();
-
-        for (Fault loss : List.of(Fault.REQUESTS_ARE_LOST, Fault.REPLIES_ARE_LOST)) {
-            var run = new SimulatedRun(uninterrupted.scenario());
-            run.cluster().injectFault(loss);
-            assertSameEnd(uninterrupted, run, loss.toString());
         }
     }
 
@@ -201,18 +268,6 @@ class InterruptionTest {
 
     private static Description describe(String description, SimulatedRun run) {
         return new LazyTextDescription(() -> description + "\n" + run.cluster().log());
-    }
-
-    /** The only accepted violation is the stream that lost all replicas and that no plan recreates. */
-    @ParameterizedTest
-    @MethodSource("plans")
-    void anUninterruptedPlanLosesNoMessagesAndMeetsItsInvariants(String scenario, String version) throws Exception {
-        var run = SimulatedRun.of(scenario, version);
-
-        run.runToEnd();
-
-        assertThat(run.cluster().harm()).isEmpty();
-        assertThat(run.violations()).allMatch(b -> b.contains("APP/usr3"));
     }
 
     // Planted faults, which prove that the tests above can fail.

@@ -10,6 +10,9 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.StuckClusters.Stuck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -31,11 +34,26 @@ class RepairInterruptionTest {
 
     @ParameterizedTest
     @EnumSource(RepairKind.class)
-    void aRunThatIsKilledAtAnyPointOfARepairResumesToTheSameEnd(RepairKind kind) throws Exception {
+    void aRunThatIsKilledAtEveryThirdPointOfARepairResumesToTheSameEnd(RepairKind kind) throws Exception {
+        assertResumesAfterKills(kind, index -> index % 3 == 0);
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @EnumSource(RepairKind.class)
+    void aRunThatIsKilledAtAnyOtherPointOfARepairResumesToTheSameEnd(RepairKind kind) throws Exception {
+        assertResumesAfterKills(kind, index -> index % 3 != 0);
+    }
+
+    private static void assertResumesAfterKills(RepairKind kind, IntPredicate selectsIndex) throws Exception {
         SimulatedRun uninterrupted = StuckClusters.needing(kind).run();
         uninterrupted.runToEnd();
+        List<Integer> points = uninterrupted.cluster().distinctKillPoints();
 
-        for (int point : uninterrupted.cluster().distinctKillPoints()) {
+        for (int point : IntStream.range(0, points.size())
+                .filter(selectsIndex)
+                .map(points::get)
+                .toArray()) {
             Stuck stuck = StuckClusters.needing(kind);
             stuck.run().killAt(point);
             stuck.run().runToEnd();

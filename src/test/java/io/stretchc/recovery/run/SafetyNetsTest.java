@@ -1,12 +1,13 @@
 package io.stretchc.recovery.run;
 
+import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamId;
@@ -31,8 +32,10 @@ class SafetyNetsTest {
     void aRestoreIsNotDoneUntilItsConsumersExistAlsoAfterResuming() throws Exception {
         var run = SimulatedRun.of("recover-backup", "2.10.27");
 
-        assertThatThrownBy(() -> apply(run, Call.Reply.transientFailure("no suitable peers.")))
-                .hasMessageContainingAll("not all of its consumers", "no suitable peers");
+        assertStopped(
+                        () -> apply(run, Call.Reply.transientFailure("no suitable peers.")),
+                        Reason.CONSUMERS_NOT_RESTORED)
+                .hasMessageContaining("no suitable peers");
 
         apply(run, Call.Reply.success("recreated"));
         assertThat(run.printedLines).contains("  recreated");

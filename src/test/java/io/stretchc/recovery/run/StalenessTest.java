@@ -1,16 +1,30 @@
 package io.stretchc.recovery.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
+import io.stretchc.codec.FormatException;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.RecordMapper;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.run.Staleness.Difference;
+import io.stretchc.recovery.run.Staleness.Kind;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The differences that are reported between an approved plan and the plan that would be created now. */
 class StalenessTest {
@@ -40,7 +54,8 @@ class StalenessTest {
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, later.snapshot()))
                 .isEmpty();
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, NOW))
-                .contains("the step `start-emea_4` is gone");
+                .extracting(Difference::kind, Difference::subject)
+                .contains(tuple(Kind.STEP_GONE, "start-emea_4"));
     }
 
     @Test
@@ -53,10 +68,11 @@ class StalenessTest {
         later.with("more", more);
 
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
-                .contains("the stream `APP/more` is affected by the loss now", "there is a new step, `move-APP-more`");
+                .extracting(Difference::kind, Difference::subject)
+                .contains(tuple(Kind.NEW_LOSS, "APP/more"), tuple(Kind.NEW_STEP, "move-APP-more"));
         assertThat(Staleness.findDifferences(plan(later), LostSite.recover("2.10.27"), NOW))
-                .contains(
-                        "the stream `APP/more` is no longer affected by the loss", "the step `move-APP-more` is gone");
+                .extracting(Difference::kind, Difference::subject)
+                .contains(tuple(Kind.LOSS_GONE, "APP/more"), tuple(Kind.STEP_GONE, "move-APP-more"));
     }
 
     @Test
@@ -65,8 +81,8 @@ class StalenessTest {
         later.stream("em2").messages.remove("emea_3");
 
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
-                .anySatisfy(s ->
-                        assertThat(s).startsWith("the stream `APP/em2` has its copies now on `emea_2` instead of"));
+                .anySatisfy(difference ->
+                        assertDifference(difference, Kind.OTHER_SURVIVORS, "APP/em2", "emea_2", "emea_3"));
     }
 
     /** Only a meta leader lists such a stream, including one that has lost its followers and has not noticed yet. */
@@ -79,7 +95,7 @@ class StalenessTest {
         early.with("gone", gone);
 
         assertThat(Staleness.findDifferences(plan(early), LostSite.recover("2.10.27"), NOW))
-                .noneMatch(s -> s.contains("no longer affected by the loss"));
+                .noneMatch(difference -> difference.kind() == Kind.LOSS_GONE);
     }
 
     @Test
@@ -113,12 +129,50 @@ class StalenessTest {
                 steps);
 
         assertThat(Staleness.findDifferences(edited, plan, NOW))
-                .contains("the step `remove-us_1` is now irreversible instead of disruptive");
+                .anySatisfy(difference ->
+                        assertDifference(difference, Kind.RISK, "remove-us_1", "irreversible", "disruptive"));
     }
 
     @Test
     void anotherServerVersionIsADifference() {
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), LostSite.recover("2.15.1"), NOW))
-                .contains("the oldest nats-server that answers is now 2.15.1 instead of 2.10.27");
+                .anySatisfy(difference -> assertDifference(difference, Kind.VERSION, "2.15.1", "2.15.1", "2.10.27"));
+    }
+
+    static List<String> scenarios() {
+        return PlannedScenario.WORDS;
+    }
+
+    @ParameterizedTest
+    @MethodSource("scenarios")
+    void aPlanSavedWithOtherWordingIsNotStale(String scenario) throws FormatException {
+        Plan current = PlannedScenario.of(scenario, "2.10.27").plan();
+        var mapper = new RecordMapper(KeyPolicy.EXPLICIT);
+        Plan saved = mapper.read(reworded(mapper.toTree(current)), Plan.class);
+
+        assertThat(saved.steps()).isNotEqualTo(current.steps());
+        assertThat(Staleness.findDifferences(saved, current, NOW)).isEmpty();
+        assertThat(Staleness.findGreaterRisks(saved, current)).isEmpty();
+    }
+
+    /** Changes every text of several words, wherever a plan stores it. */
+    private static JsonNode reworded(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            ObjectNode copy = object.objectNode();
+            object.fieldNames().forEachRemaining(key -> copy.set(key, reworded(object.get(key))));
+            return copy;
+        }
+        if (node instanceof ArrayNode array) {
+            ArrayNode copy = array.arrayNode();
+            array.forEach(element -> copy.add(reworded(element)));
+            return copy;
+        }
+        return node.isTextual() && node.asText().contains(" ") ? TextNode.valueOf(node.asText() + " reworded") : node;
+    }
+
+    private static void assertDifference(Difference difference, Kind kind, String subject, String... namedValues) {
+        assertThat(difference.kind()).isEqualTo(kind);
+        assertThat(difference.subject()).isEqualTo(subject);
+        assertThat(difference.text()).contains(namedValues);
     }
 }

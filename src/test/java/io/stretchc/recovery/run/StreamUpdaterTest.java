@@ -42,7 +42,7 @@ class StreamUpdaterTest {
         Call.Reply reply = edit(account, RAISE);
 
         assertThat(reply.isRefusal()).isTrue();
-        assertThat(reply.text()).contains("`max_msgs` is `50`");
+        assertThat(reply.text()).contains("`max_msgs`", "`50`");
         assertThat(account.requests).noneMatch(request -> request.contains("UPDATE"));
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,13 +70,24 @@ class ElectionModelTest {
                 .isTrue();
     }
 
-    /** Compares the model with trying every set of voters, and every pair of disjoint sets. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.14.3", "2.12.15", "2.14.4", "2.15.1"})
-    void countingAgreesWithTryingEverySetOfVoters(String version, TestReporter reporter) {
+    void countingAgreesWithTryingEverySetOfVotersOfUpToFourPeers(String version, TestReporter reporter) {
+        compareWithBruteForce(version, 1, 4, reporter);
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.14.3", "2.12.15", "2.14.4", "2.15.1"})
+    void countingAgreesWithTryingEverySetOfVotersOfFiveOrSixPeers(String version, TestReporter reporter) {
+        compareWithBruteForce(version, 5, 6, reporter);
+    }
+
+    /** Compares the model with trying every set of voters, and every pair of disjoint sets. */
+    private static void compareWithBruteForce(String version, int minPeers, int maxPeers, TestReporter reporter) {
         int cases = 0;
         int sets = 0;
-        for (int size = 1; size <= 6; size++) {
+        for (int size = minPeers; size <= maxPeers; size++) {
             for (int natural = 0; natural <= size; natural++) {
                 for (int lowered = 0; natural + lowered <= size; lowered++) {
                     for (int quorum = 1; quorum <= (lowered == 0 ? 1 : size / 2 + 1); quorum++) {

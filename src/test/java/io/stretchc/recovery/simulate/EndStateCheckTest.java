@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
@@ -37,7 +38,7 @@ class EndStateCheckTest {
                 bridged(),
                 without(rejoinPlan(), a -> a instanceof RemovePeer || a instanceof StopServer),
                 RETURN,
-                "arbiter arb_1 is still a member of the meta group");
+                causedBy(ViolationCause.STANDBY_REMAINS, "arb_1"));
     }
 
     @Test
@@ -46,7 +47,7 @@ class EndStateCheckTest {
                 bridged(),
                 without(rejoinPlan(), a -> a instanceof StopServer),
                 RETURN,
-                "arb_1 was removed but still runs, with its JetStream disabled");
+                causedBy(ViolationCause.REMOVED_SERVER_RUNS, "arb_1"));
     }
 
     @Test
@@ -55,15 +56,15 @@ class EndStateCheckTest {
                 bridged(),
                 without(rejoinPlan(), a -> a instanceof AwaitStream || starts(a, "us_3")),
                 RETURN,
-                "us_3 is still a member of the meta group, but does not run");
+                causedBy(ViolationCause.DEAD_PEER_REMAINS, "us_3"));
     }
 
     @Test
     void aReturnThatLeavesAStreamUnderReplicatedViolatesEnd() {
         List<Action> plan = without(rejoinPlan(), a -> a instanceof AwaitStream || starts(a, "us_1"));
 
-        assertViolatesEnd(bridged(), plan, RETURN, "us_1 is still a member");
-        assertViolatesEnd(bridged(), plan, RETURN, "stream foo of account APP does not get 3 current replicas");
+        assertViolatesEnd(bridged(), plan, RETURN, causedBy(ViolationCause.DEAD_PEER_REMAINS, "us_1"));
+        assertViolatesEnd(bridged(), plan, RETURN, causedBy(ViolationCause.STREAM_UNDER_REPLICATED, "foo"));
     }
 
     @Test
@@ -76,7 +77,7 @@ class EndStateCheckTest {
                         || a instanceof AwaitStream
                         || a instanceof RecreateStream);
 
-        assertViolatesEnd(lost, plan, RECOVER, "is still lowered");
+        assertViolatesEnd(lost, plan, RECOVER, causedBy(ViolationCause.QUORUM_STILL_LOWERED));
     }
 
     @Test
@@ -84,7 +85,7 @@ class EndStateCheckTest {
         World lost = Worlds.walkthrough("2.10.27").lose("us").world();
         List<Action> plan = without(ReferencePlans.bridge(lost, US).orElseThrow(), a -> a instanceof AwaitMetaLeader);
 
-        assertViolatesEnd(lost, plan, BRIDGE, "the meta group has no leader");
+        assertViolatesEnd(lost, plan, BRIDGE, causedBy(ViolationCause.ENDS_WITHOUT_META_LEADER));
     }
 
     @Test
@@ -93,7 +94,7 @@ class EndStateCheckTest {
         var plan = new ArrayList<>(ReferencePlans.bridge(lost, US).orElseThrow());
         plan.add(new RemovePeer(new ServerName("us_1")));
 
-        assertViolatesEnd(lost, plan, BRIDGE, "us_1 was a member of the meta group, but is no longer");
+        assertViolatesEnd(lost, plan, BRIDGE, causedBy(ViolationCause.PEER_LOST, "us_1"));
     }
 
     @Test
@@ -102,7 +103,7 @@ class EndStateCheckTest {
         var plan = new ArrayList<>(ReferencePlans.bridge(lost, US).orElseThrow());
         plan.add(new StopServer(new ServerName("emea_2"), Role.SERVER));
 
-        assertViolatesEnd(lost, plan, BRIDGE, "accepted writes at the beginning, but does not at the end");
+        assertViolatesEnd(lost, plan, BRIDGE, causedBy(ViolationCause.STREAM_NO_LONGER_WRITABLE));
     }
 
     @Test
@@ -111,8 +112,7 @@ class EndStateCheckTest {
         World recovered = worldAfter(lost, ReferencePlans.recover(lost, US).orElseThrow());
         List<Action> plan = List.of(new PreflightCheck(List.of()), new VerifyCluster(null));
 
-        assertViolatesEnd(
-                recovered, plan, new Scenario.Restore(US), "stand-in us_1 is still a member of the meta group");
+        assertViolatesEnd(recovered, plan, new Scenario.Restore(US), causedBy(ViolationCause.STANDBY_REMAINS, "us_1"));
     }
 
     @Test
@@ -130,7 +130,7 @@ class EndStateCheckTest {
                 withLaggingReplica(healthy, "us_3"),
                 moved,
                 purge,
-                "stream em2 of account APP does not get 3 current replicas");
+                causedBy(ViolationCause.STREAM_UNDER_REPLICATED, "em2"));
     }
 
     /** Makes a server's replica of {@code em2} lag. */
@@ -143,15 +143,14 @@ class EndStateCheckTest {
         return world.with(streams);
     }
 
-    private static void assertViolatesEnd(World start, List<Action> plan, Scenario scenario, String words) {
+    private static void assertViolatesEnd(
+            World start, List<Action> plan, Scenario scenario, Predicate<Violation> cause) {
         List<Violation> violations = BarePlans.prove(start, plan, ReferencePlans.losses(start), scenario)
                 .violations();
 
         assertThat(violations)
                 .as("%s", plan)
-                .anyMatch(v -> v.rule() == SafetyRule.END
-                        && v.step() == plan.size()
-                        && v.sentence().contains(words));
+                .anyMatch(v -> v.rule() == SafetyRule.END && v.step() == plan.size() && cause.test(v));
     }
 
     private static List<Action> without(List<Action> plan, Predicate<Action> taken) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
@@ -116,8 +117,7 @@ class FallbackSafetyTest {
     @Test
     void removingATagThatAHostedStreamNeedsViolatesTags() {
         assertThat(violationsOf(withDeadPeer("2.10.27"), CENSUS, retag("us_1", "us")))
-                .anyMatch(v ->
-                        v.rule() == SafetyRule.TAGS && v.sentence().contains("would stay on us_1, without its tags"));
+                .anyMatch(causedBy(ViolationCause.REPLICA_ON_UNMATCHED_SERVER, "us_1"));
     }
 
     @Test
@@ -125,8 +125,7 @@ class FallbackSafetyTest {
         World degraded = withDeadPeer("2.10.27");
         Action move = new MoveStream(new StreamId(Worlds.ACCOUNT, "foo"), List.of("dc:emea"));
 
-        assertThat(violationsOf(degraded, CENSUS, move, AWAIT))
-                .anyMatch(v -> v.rule() == SafetyRule.WORSE && v.sentence().contains("fewer sites"));
+        assertThat(violationsOf(degraded, CENSUS, move, AWAIT)).anyMatch(causedBy(ViolationCause.FEWER_SITES));
     }
 
     @Test
@@ -134,13 +133,9 @@ class FallbackSafetyTest {
         Action stop = new StopServer(new ServerName("us_1"), Role.SERVER);
 
         assertThat(violationsOf(withDeadPeer("2.10.27"), CENSUS, stop))
-                .anyMatch(v -> v.rule() == SafetyRule.WORSE
-                        && v.step() == 1
-                        && v.sentence().contains("foo of account APP accepted writes at the beginning"));
+                .anyMatch(causedBy(ViolationCause.WRITES_INTERRUPTED, "foo").and(v -> v.step() == 1));
         assertThat(violationsOf(world("2.10.27"), CENSUS, stop))
-                .anyMatch(v -> v.rule() == SafetyRule.WORSE
-                        && v.step() == 2
-                        && v.sentence().contains("foo of account APP has fewer copies than it had"));
+                .anyMatch(causedBy(ViolationCause.FEWER_REPLICAS, "foo").and(v -> v.step() == 2));
     }
 
     @Test
@@ -149,7 +144,7 @@ class FallbackSafetyTest {
         Action wrong = BarePlans.remap(new StreamId(Worlds.ACCOUNT, "foo"), new ServerName("us_1"));
 
         assertThat(violationsOf(degraded, CENSUS, wrong))
-                .anyMatch(v -> v.rule() == SafetyRule.EVICTION && v.sentence().contains("the removal of us_1"));
+                .anyMatch(causedBy(ViolationCause.REMOVAL_ABANDONS_REPLICA, "us_1"));
     }
 
     @Test
@@ -166,9 +161,9 @@ class FallbackSafetyTest {
 
         assertThat(violationsOf(degraded, CENSUS, most)).noneMatch(v -> v.rule() == SafetyRule.ONE_CHANGE);
         assertThat(violationsOf(degraded, CENSUS, REMAP, new AwaitStream(new StreamId(Worlds.ACCOUNT, "foo"), 3, 1)))
-                .anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE && v.sentence().contains("skips members that run"));
+                .anyMatch(causedBy(ViolationCause.WAIT_SKIPS_LIVE_PEERS));
         assertThat(violationsOf(fiveReplicasWithTwoDead(), CENSUS, removeFromFive("us_1"), awaitFive(1)))
-                .anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE && v.sentence().contains("before the move"));
+                .anyMatch(causedBy(ViolationCause.END_DURING_MOVE));
     }
 
     @Test
@@ -187,7 +182,7 @@ class FallbackSafetyTest {
                         removeFromFive("us_1"),
                         removeFromFive("us_2"),
                         awaitFive(0)))
-                .anyMatch(v -> v.rule() == SafetyRule.ONE_CHANGE && v.sentence().contains("did not wait for"));
+                .anyMatch(causedBy(ViolationCause.STREAM_STILL_CHANGING));
         assertThat(violationsOf(
                         fiveReplicasWithTwoDead(),
                         CENSUS,
@@ -195,7 +190,7 @@ class FallbackSafetyTest {
                         awaitFive(0),
                         removeFromFive("us_2"),
                         awaitFive(0)))
-                .anyMatch(v -> v.sentence().contains("4 of 5 replicas"));
+                .anyMatch(causedBy(ViolationCause.NO_SUITABLE_PEERS, "five", "4"));
     }
 
     private static World fiveReplicasWithTwoDead() {
@@ -233,10 +228,8 @@ class FallbackSafetyTest {
                         new MoveStream(usr3, List.of("dc:emea")),
                         new RecreateStream(usr3, List.of("live")),
                         BarePlans.remap(usr3, new ServerName("emea_1"))))
-                .anyMatch(v -> v.rule() == SafetyRule.SAME_END
-                        && v.step() == 2
-                        && v.sentence()
-                                .contains("Give the stream usr3 of APP another server instead of emea_1` fails"));
+                .anyMatch(causedBy(ViolationCause.REPEATED_STEP_FAILS, "usr3", "emea_1")
+                        .and(v -> v.step() == 2));
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,14 +44,14 @@ class ReadmitSafetyTest {
 
     @Test
     void aLeaderThatRemembersTheRemovalRefusesTheName() {
-        assertViolates(SafetyRule.WORKS, 1, "not admitted again under that name", START, FOO, VERIFY);
-        assertViolates(SafetyRule.WORKS, 2, "not admitted again under that name", RESTART, START, FOO, VERIFY);
-        assertViolates(SafetyRule.WORKS, 2, "not admitted again under that name", LEAD, START, FOO, VERIFY);
+        assertViolates(SafetyRule.WORKS, 1, causedBy(ViolationCause.NAME_NOT_ADMITTED), START, FOO, VERIFY);
+        assertViolates(SafetyRule.WORKS, 2, causedBy(ViolationCause.NAME_NOT_ADMITTED), RESTART, START, FOO, VERIFY);
+        assertViolates(SafetyRule.WORKS, 2, causedBy(ViolationCause.NAME_NOT_ADMITTED), LEAD, START, FOO, VERIFY);
     }
 
     @Test
     void aReadmissionThatDoesNotStartTheServerViolatesEnd() {
-        assertViolates(SafetyRule.END, 4, "us_1 is not a running member of the meta group", RESTART, LEAD, VERIFY);
+        assertViolates(SafetyRule.END, 4, causedBy(ViolationCause.PEER_NOT_JOINED, "us_1"), RESTART, LEAD, VERIFY);
     }
 
     @Test
@@ -58,8 +60,7 @@ class ReadmitSafetyTest {
 
         assertThat(violationsOf("2.10.27", RESTART, LEAD, START, FOO, remove, VERIFY))
                 .anyMatch(v -> v.rule() == SafetyRule.NOT_OURS && v.step() == 5)
-                .anyMatch(v ->
-                        v.rule() == SafetyRule.END && v.sentence().contains("us_3 was a member of the meta group"));
+                .anyMatch(causedBy(ViolationCause.PEER_LOST, "us_3"));
     }
 
     @Test
@@ -72,7 +73,7 @@ class ReadmitSafetyTest {
                 List.<Action>of(new PreflightCheck(List.of()), new RestartServer(new ServerName("us_2"), Role.SERVER));
 
         assertThat(BarePlans.prove(degraded, plan, List.of(), READMIT).violations())
-                .anyMatch(v -> v.rule() == SafetyRule.RESTART && v.sentence().contains("foo"));
+                .anyMatch(causedBy(ViolationCause.RESTART_COSTS_STREAM_QUORUM, "foo"));
     }
 
     @Test
@@ -82,7 +83,7 @@ class ReadmitSafetyTest {
                 new PreflightCheck(List.of()), new RestartServer(new ServerName("emea_2"), Role.SERVER));
 
         assertThat(BarePlans.prove(two, plan, List.of(), READMIT).violations())
-                .anyMatch(v -> v.rule() == SafetyRule.RESTART && v.sentence().contains("meta group"));
+                .anyMatch(causedBy(ViolationCause.RESTART_COSTS_META_QUORUM));
     }
 
     @Test
@@ -121,9 +122,7 @@ class ReadmitSafetyTest {
         return BarePlans.prove(removed(version), plan, List.of(), READMIT).violations();
     }
 
-    private static void assertViolates(SafetyRule rule, int step, String sentence, Action... rest) {
-        assertThat(violationsOf("2.10.27", rest))
-                .anyMatch(v ->
-                        v.rule() == rule && v.step() == step && v.sentence().contains(sentence));
+    private static void assertViolates(SafetyRule rule, int step, Predicate<Violation> cause, Action... rest) {
+        assertThat(violationsOf("2.10.27", rest)).anyMatch(v -> v.rule() == rule && v.step() == step && cause.test(v));
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
@@ -26,6 +27,7 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** For each safety rule, a plan that violates it and that the simulator must catch. */
@@ -40,14 +42,15 @@ class SafetyRulesTest {
 
     @Test
     void aPlanWithoutACensusViolatesCensus() {
-        assertViolates(lost("2.10.27"), SafetyRule.CENSUS, 0, "does not start with a census", ATTEST, ARBITER, LEADER);
+        assertViolates(
+                lost("2.10.27"), SafetyRule.CENSUS, 0, causedBy(ViolationCause.NO_CENSUS), ATTEST, ARBITER, LEADER);
     }
 
     @Test
     void aCensusFailsIfTheLostSiteIsReachable() {
         World alive = Worlds.walkthrough("2.10.27").world();
 
-        assertViolates(alive, SafetyRule.WORKS, 0, "us_1 of site us answers", CENSUS);
+        assertViolates(alive, SafetyRule.WORKS, 0, causedBy(ViolationCause.LOST_SERVER_RESPONDS, "us_1"), CENSUS);
     }
 
     @Test
@@ -56,7 +59,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.ATTESTATION,
                 1,
-                "nobody has attested that site us is gone",
+                causedBy(ViolationCause.SITE_NOT_ATTESTED, "emea_4"),
                 CENSUS,
                 ARBITER,
                 ATTEST);
@@ -68,7 +71,7 @@ class SafetyRulesTest {
                 lost("2.15.1"),
                 SafetyRule.ATTESTATION,
                 1,
-                "`Lower the meta quorum to 3 (META.RESCUE)` relies on that",
+                causedBy(ViolationCause.SITE_NOT_ATTESTED, "META.RESCUE"),
                 CENSUS,
                 new RescueQuorum(3));
     }
@@ -79,7 +82,13 @@ class SafetyRulesTest {
                 Worlds.on("2.10.27").site("emea", 2).site("us", 3).lose("us").world();
 
         assertViolates(
-                small, SafetyRule.SPLIT, 1, "if [us_1, us_2, us_3] are cut off and alive", CENSUS, ARBITER, LEADER);
+                small,
+                SafetyRule.SPLIT,
+                1,
+                causedBy(ViolationCause.META_QUORUM_ON_BOTH_SIDES, "us_1", "us_2", "us_3"),
+                CENSUS,
+                ARBITER,
+                LEADER);
         assertThat(violationsOf(small, CENSUS, ATTEST, ARBITER, LEADER)).noneMatch(v -> v.rule() == SafetyRule.SPLIT);
     }
 
@@ -88,7 +97,8 @@ class SafetyRulesTest {
         World cut = Worlds.cut(
                 Worlds.on("2.10.27").site("emea", 2).site("us", 3).lose("us").world(), US, true);
 
-        assertViolates(cut, SafetyRule.SPLIT, 1, "can elect a leader of the meta group", CENSUS, ARBITER, LEADER);
+        assertViolates(
+                cut, SafetyRule.SPLIT, 1, causedBy(ViolationCause.META_QUORUM_ON_BOTH_SIDES), CENSUS, ARBITER, LEADER);
     }
 
     @Test
@@ -97,7 +107,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.SPLIT,
                 3,
-                "can elect a leader of stream foo of account APP",
+                causedBy(ViolationCause.STREAM_QUORUM_ON_BOTH_SIDES, "foo"),
                 CENSUS,
                 ARBITER,
                 LEADER,
@@ -107,7 +117,14 @@ class SafetyRulesTest {
     @Test
     void aRescueQuorumOfOneViolatesSplit() {
         assertViolates(
-                lost("2.15.1"), SafetyRule.SPLIT, 2, "two parts of", CENSUS, ATTEST, new RescueQuorum(1), LEADER);
+                lost("2.15.1"),
+                SafetyRule.SPLIT,
+                2,
+                causedBy(ViolationCause.TWO_REACHABLE_QUORUMS),
+                CENSUS,
+                ATTEST,
+                new RescueQuorum(1),
+                LEADER);
     }
 
     @Test
@@ -116,7 +133,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.SPLIT,
                 6,
-                "two parts of",
+                causedBy(ViolationCause.TWO_REACHABLE_QUORUMS),
                 CENSUS,
                 ATTEST,
                 start("a1", Role.ARBITER),
@@ -136,7 +153,7 @@ class SafetyRulesTest {
                         .violations())
                 .anyMatch(v -> v.rule() == SafetyRule.EVICTION
                         && v.step() == 4
-                        && v.sentence().contains("stream foo"))
+                        && new StreamId(Worlds.ACCOUNT, "foo").equals(v.stream()))
                 .noneMatch(v -> v.rule() == SafetyRule.EVICTION && v.sentence().contains("em2"));
     }
 
@@ -157,7 +174,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.ONE_CHANGE,
                 5,
-                "the move of stream foo of account APP was not waited for",
+                causedBy(ViolationCause.META_CHANGE_DURING_MOVE, "foo"),
                 CENSUS,
                 ATTEST,
                 ARBITER,
@@ -172,7 +189,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.ONE_CHANGE,
                 5,
-                "did not wait for its last move",
+                causedBy(ViolationCause.STREAM_STILL_CHANGING),
                 CENSUS,
                 ATTEST,
                 ARBITER,
@@ -183,15 +200,15 @@ class SafetyRulesTest {
 
     @Test
     void continuingBeforeAMetaLeaderIsConfirmedViolatesOneChange() {
-        String words = "the plan did not check that the meta group has a leader";
+        Predicate<Violation> cause = causedBy(ViolationCause.CHANGE_BEFORE_META_LEADER);
 
-        assertViolates(lost("2.10.27"), SafetyRule.ONE_CHANGE, 3, words, CENSUS, ATTEST, ARBITER, move("foo"));
-        assertViolates(lost("2.10.27"), SafetyRule.ONE_CHANGE, 3, words, CENSUS, ATTEST, ARBITER, remove("us_1"));
+        assertViolates(lost("2.10.27"), SafetyRule.ONE_CHANGE, 3, cause, CENSUS, ATTEST, ARBITER, move("foo"));
+        assertViolates(lost("2.10.27"), SafetyRule.ONE_CHANGE, 3, cause, CENSUS, ATTEST, ARBITER, remove("us_1"));
         assertViolates(
                 lost("2.10.27"),
                 SafetyRule.ONE_CHANGE,
                 3,
-                "the plan ends without checking that the meta group has a leader",
+                causedBy(ViolationCause.END_BEFORE_META_LEADER),
                 CENSUS,
                 ATTEST,
                 ARBITER);
@@ -203,7 +220,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.MOVE_ONLY,
                 1,
-                "would require scaling it",
+                causedBy(ViolationCause.AWAITS_TOO_MANY_REPLICAS),
                 CENSUS,
                 new AwaitStream(new StreamId(Worlds.ACCOUNT, "r1em"), 3, 0),
                 LEADER);
@@ -215,7 +232,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.LEADERS_LAST,
                 7,
-                "may undo it",
+                causedBy(ViolationCause.LEADER_MOVE_UNDONE),
                 CENSUS,
                 ATTEST,
                 ARBITER,
@@ -232,7 +249,12 @@ class SafetyRulesTest {
         int off = plan.indexOf(remove("arb_1")) - 1;
         plan.remove(off);
 
-        assertViolates(lost("2.10.27"), SafetyRule.LEADER_OFF, off, "may hit the leader", plan.toArray(Action[]::new));
+        assertViolates(
+                lost("2.10.27"),
+                SafetyRule.LEADER_OFF,
+                off,
+                causedBy(ViolationCause.LEAVING_SERVER_MAY_LEAD),
+                plan.toArray(Action[]::new));
     }
 
     @Test
@@ -241,7 +263,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.WORKS,
                 6,
-                "no leader",
+                causedBy(ViolationCause.NO_META_LEADER),
                 CENSUS,
                 ATTEST,
                 ARBITER,
@@ -257,7 +279,7 @@ class SafetyRulesTest {
                 lost("2.15.1"),
                 SafetyRule.WORKS,
                 4,
-                "does not answer an update before the dead members are removed",
+                causedBy(ViolationCause.UPDATE_BEFORE_REMOVALS),
                 CENSUS,
                 ATTEST,
                 new RescueQuorum(3),
@@ -271,7 +293,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.WORKS,
                 5,
-                "still being reconfigured",
+                causedBy(ViolationCause.STREAM_STUCK),
                 CENSUS,
                 ATTEST,
                 ARBITER,
@@ -283,12 +305,19 @@ class SafetyRulesTest {
     @Test
     void aQuorumTechniqueOfAnotherVersionFails() {
         assertViolates(
-                lost("2.12.8"), SafetyRule.WORKS, 3, "no leader of the meta group", CENSUS, ATTEST, ARBITER, LEADER);
+                lost("2.12.8"),
+                SafetyRule.WORKS,
+                3,
+                causedBy(ViolationCause.META_ELECTION_FAILS),
+                CENSUS,
+                ATTEST,
+                ARBITER,
+                LEADER);
         assertViolates(
                 lost("2.12.15"),
                 SafetyRule.WORKS,
                 2,
-                "do not know META.RESCUE",
+                causedBy(ViolationCause.RESCUE_UNSUPPORTED),
                 CENSUS,
                 ATTEST,
                 new RescueQuorum(3),
@@ -297,7 +326,7 @@ class SafetyRulesTest {
                 lost("2.15.1"),
                 SafetyRule.WORKS,
                 4,
-                "no leader of the meta group",
+                causedBy(ViolationCause.META_ELECTION_FAILS),
                 CENSUS,
                 ATTEST,
                 start("us_1", Role.STAND_IN),
@@ -314,7 +343,7 @@ class SafetyRulesTest {
                 Worlds.walkthrough("2.12.15").world(),
                 SafetyRule.RELEASES,
                 1,
-                "us_1 would run 2.15.3 beside emea_1, which runs 2.12.15",
+                causedBy(ViolationCause.INCOMPATIBLE_VERSIONS, "us_1", "2.15.3", "emea_1", "2.12.15"),
                 new PreflightCheck(List.of()),
                 upgrade);
     }
@@ -332,7 +361,7 @@ class SafetyRulesTest {
                 lost("2.15.1"),
                 SafetyRule.WORKS,
                 5,
-                "was removed, and is not admitted again",
+                causedBy(ViolationCause.NAME_NOT_ADMITTED),
                 CENSUS,
                 ATTEST,
                 new RescueQuorum(3),
@@ -347,7 +376,7 @@ class SafetyRulesTest {
                 lost("2.12.15"),
                 SafetyRule.HOLDER,
                 5,
-                "while blank members of it exist",
+                causedBy(ViolationCause.DATA_HOLDER_LEAVES),
                 CENSUS,
                 ATTEST,
                 start("us_1", Role.STAND_IN),
@@ -365,7 +394,7 @@ class SafetyRulesTest {
                 away,
                 SafetyRule.HOLDER,
                 3,
-                "blank members can elect an empty leader of stream foo",
+                causedBy(ViolationCause.EMPTY_LEADER_POSSIBLE, "foo"),
                 CENSUS,
                 ATTEST,
                 start("us_1", Role.STAND_IN),
@@ -379,7 +408,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.DATA,
                 4,
-                "a survivor held stream foo of account APP up to 5",
+                causedBy(ViolationCause.MESSAGES_LOST, "foo", "5"),
                 CENSUS,
                 ATTEST,
                 ARBITER,
@@ -398,7 +427,7 @@ class SafetyRulesTest {
             CENSUS, ATTEST, ARBITER, LEADER, remove("us_1"), remove("us_2"), remove("us_3"), recreate,
         };
 
-        assertViolates(world, SafetyRule.EMPTY, 5, "brings stream any of account APP back empty", late);
+        assertViolates(world, SafetyRule.EMPTY, 5, causedBy(ViolationCause.STREAM_REVIVED_EMPTY, "any"), late);
         assertThat(violationsOf(
                         world,
                         CENSUS,
@@ -416,7 +445,7 @@ class SafetyRulesTest {
                         .world(),
                 SafetyRule.EMPTY,
                 6,
-                "brings stream any of account APP back empty",
+                causedBy(ViolationCause.STREAM_REVIVED_EMPTY, "any"),
                 CENSUS,
                 ATTEST,
                 new RescueQuorum(3),
@@ -439,7 +468,7 @@ class SafetyRulesTest {
                 world,
                 SafetyRule.HOLDER,
                 4,
-                "blank members can elect an empty leader of stream any",
+                causedBy(ViolationCause.EMPTY_LEADER_POSSIBLE, "any"),
                 CENSUS,
                 ATTEST,
                 LEADER,
@@ -487,8 +516,7 @@ class SafetyRulesTest {
         losses.removeIf(e -> e.stream().equals("foo"));
 
         assertThat(BarePlans.prove(world, recovery("2.10.27"), losses, RECOVER).violations())
-                .anyMatch(v -> v.rule() == SafetyRule.LOSS_REPORT
-                        && v.sentence().contains("stream foo of account APP lost its majority"));
+                .anyMatch(causedBy(ViolationCause.LOSS_NOT_REPORTED, "foo"));
     }
 
     @Test
@@ -501,18 +529,23 @@ class SafetyRulesTest {
         leaving.remove(remove("us_3"));
 
         int end = withoutEm2.size();
-        assertViolates(lost("2.10.27"), SafetyRule.END, end, "stream em2", withoutEm2.toArray(Action[]::new));
         assertViolates(
                 lost("2.10.27"),
                 SafetyRule.END,
                 end,
-                "stream foo of account APP does not accept writes",
+                causedBy(ViolationCause.STREAM_UNDER_REPLICATED, "em2"),
+                withoutEm2.toArray(Action[]::new));
+        assertViolates(
+                lost("2.10.27"),
+                SafetyRule.END,
+                end,
+                causedBy(ViolationCause.STREAM_NOT_WRITABLE, "foo"),
                 withoutFoo.toArray(Action[]::new));
         assertViolates(
                 lost("2.10.27"),
                 SafetyRule.END,
                 leaving.size(),
-                "us_3 is still a member",
+                causedBy(ViolationCause.DEAD_PEER_REMAINS, "us_3"),
                 leaving.toArray(Action[]::new));
     }
 
@@ -528,7 +561,7 @@ class SafetyRulesTest {
                 world,
                 SafetyRule.SAME_END,
                 7,
-                "the plan ends in another state",
+                causedBy(ViolationCause.RESUMED_PLAN_ENDS_DIFFERENTLY),
                 CENSUS,
                 ATTEST,
                 ARBITER,
@@ -539,11 +572,11 @@ class SafetyRulesTest {
                 new StopServer(new ServerName("emea_9"), Role.REPLACEMENT));
     }
 
-    private static void assertViolates(World world, SafetyRule rule, int step, String words, Action... plan) {
+    private static void assertViolates(
+            World world, SafetyRule rule, int step, Predicate<Violation> cause, Action... plan) {
         assertThat(violationsOf(world, plan))
                 .as("%s", List.of(plan))
-                .anyMatch(v ->
-                        v.rule() == rule && v.step() == step && v.sentence().contains(words));
+                .anyMatch(v -> v.rule() == rule && v.step() == step && cause.test(v));
     }
 
     private static List<Violation> violationsOf(World world, Action... plan) {

@@ -10,8 +10,10 @@ import io.stretchc.recovery.steps.Action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,10 +28,30 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SmallClusterProofsTest {
     private static final List<String> SITES = List.of("a", "b", "c");
+    private static final int CLUSTERS_PER_SAMPLE = 6;
+
+    /** A seeded draw divides the clusters between the default run and the exhaustive one. */
+    private enum Part {
+        SAMPLE,
+        REST
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.8", "2.12.15", "2.15.1"})
-    void theReferenceRecoveryOfEverySmallClusterIsProved(String version, TestReporter reporter) {
+    void theReferenceRecoveryOfASampleOfSmallClustersIsProved(String version, TestReporter reporter) {
+        assertThat(proveClusters(version, Part.SAMPLE, reporter)).isGreaterThan(15);
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.8", "2.12.15", "2.15.1"})
+    void theReferenceRecoveryOfEveryOtherSmallClusterIsProved(String version, TestReporter reporter) {
+        assertThat(proveClusters(version, Part.REST, reporter)).isGreaterThan(85);
+    }
+
+    /** Returns the number of plans that were proved. */
+    private static int proveClusters(String version, Part part, TestReporter reporter) {
+        var random = new Random(1);
         int proved = 0;
         int none = 0;
         int prefixes = 0;
@@ -41,6 +63,10 @@ class SmallClusterProofsTest {
                             .filter(n -> !n.text().startsWith("a"))
                             .toList();
                     for (int dead = 0; dead < 1 << rest.size(); dead++) {
+                        Part drawn = random.nextInt(CLUSTERS_PER_SAMPLE) == 0 ? Part.SAMPLE : Part.REST;
+                        if (drawn != part) {
+                            continue;
+                        }
                         World world = world(version, names, rest, dead);
                         Optional<List<Action>> plan = ReferencePlans.recover(world, new SiteName("a"));
                         if (plan.isEmpty()) {
@@ -63,7 +89,7 @@ class SmallClusterProofsTest {
         }
         reporter.publishEntry(
                 version, proved + " plans proved, " + prefixes + " prefixes, " + none + " clusters without a plan");
-        assertThat(proved).isGreaterThan(100);
+        return proved;
     }
 
     private static World world(String version, List<ServerName> names, List<ServerName> rest, int dead) {

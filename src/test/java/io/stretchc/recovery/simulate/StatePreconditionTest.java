@@ -150,7 +150,7 @@ class StatePreconditionTest {
 
     private static Optional<StatePrecondition> causeOf(
             World start, Scenario scenario, SafetyRule rule, @Nullable StreamId stream) {
-        return StatePrecondition.findCause(start, scenario, new Violation(STEP, rule, stream, ""));
+        return StatePrecondition.findCause(start, scenario, new Violation(STEP, rule, /* cause= */ null, stream, ""));
     }
 
     private static Worlds cluster() {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
@@ -17,6 +18,7 @@ import io.stretchc.recovery.steps.StreamCondition.StreamLeaderAmong;
 import io.stretchc.recovery.steps.StreamCondition.StreamNotOnServers;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Each test alters the conditions of one step of a real plan, which then violates exactly one safety rule. */
@@ -32,7 +34,7 @@ class StepConditionCheckTest {
                 withPreconditions(
                         RECOVERY, "move-APP-foo", new MetaLeaderElected(), new ReplicaHasSequence(FOO, EMEA_1, 6)),
                 SafetyRule.BEFORE,
-                "can never begin, because this never becomes true: `emea_1` holds the stream `foo` up to sequence 6");
+                causedBy(ViolationCause.STEP_NEVER_BEGINS, "emea_1", "foo", "6"));
     }
 
     @Test
@@ -44,7 +46,7 @@ class StepConditionCheckTest {
                         new MetaLeaderElected(),
                         new MetaCurrent(List.of(new ServerName("emea_4")))),
                 SafetyRule.BEFORE,
-                "can never begin again after an interruption");
+                causedBy(ViolationCause.STEP_NEVER_RESUMES));
     }
 
     @Test
@@ -58,7 +60,7 @@ class StepConditionCheckTest {
         assertOnlyViolates(
                 withPostconditions(RECOVERY, "await-APP-foo", new StreamFullyReplicated(FOO, 3, 6)),
                 SafetyRule.AFTER,
-                "never ends, because this never becomes true: the stream `foo` has a leader and 3 replicas");
+                causedBy(ViolationCause.STEP_NEVER_ENDS, "foo"));
     }
 
     @Test
@@ -66,7 +68,7 @@ class StepConditionCheckTest {
         assertOnlyViolates(
                 withPostconditions(RECOVERY, "remove-us_1"),
                 SafetyRule.EFFECT,
-                "nothing shows that the step `Remove us_1 from the meta group` had its effect");
+                causedBy(ViolationCause.NO_POSTCONDITIONS, "us_1"));
     }
 
     @Test
@@ -74,7 +76,7 @@ class StepConditionCheckTest {
         assertOnlyViolates(
                 withPostconditions(RECOVERY, "move-APP-foo", new MetaLeaderElected()),
                 SafetyRule.EFFECT,
-                "would be skipped");
+                causedBy(ViolationCause.STEP_SKIPPED));
     }
 
     /** For minutes, the meta leader counts a member that was stopped as current. */
@@ -86,7 +88,7 @@ class StepConditionCheckTest {
                         "start-us_1",
                         new MetaCurrent(List.of(US_1))),
                 SafetyRule.EFFECT,
-                "would be skipped");
+                causedBy(ViolationCause.STEP_SKIPPED));
     }
 
     @Test
@@ -94,7 +96,7 @@ class StepConditionCheckTest {
         assertOnlyViolates(
                 withPostconditions(RECOVERY, "lead-meta", new MetaLeaderElected()),
                 SafetyRule.EFFECT,
-                "they also hold if emea_4 leads");
+                causedBy(ViolationCause.ACCEPTS_OTHER_LEADER, "emea_4"));
     }
 
     @Test
@@ -102,7 +104,7 @@ class StepConditionCheckTest {
         assertOnlyViolates(
                 withPostconditions(PlannedScenario.of("restore", "2.10.27"), "lead-APP-foo", new MetaLeaderElected()),
                 SafetyRule.EFFECT,
-                "they also hold if us_1.1 leads");
+                causedBy(ViolationCause.ACCEPTS_OTHER_LEADER, "us_1.1"));
     }
 
     @Test
@@ -110,8 +112,8 @@ class StepConditionCheckTest {
         List<Violation> violations = withPostconditions(
                 RECOVERY, "await-APP-foo", new StreamLeaderAmong(FOO, Worlds.names("emea_1 emea_2 emea_3 us_1 us_2")));
 
-        assertOnlyViolates(violations, SafetyRule.EFFECT, "would be skipped");
-        assertOnlyViolates(violations, SafetyRule.EFFECT, "they also hold if emea_2 has no message");
+        assertOnlyViolates(violations, SafetyRule.EFFECT, causedBy(ViolationCause.STEP_SKIPPED));
+        assertOnlyViolates(violations, SafetyRule.EFFECT, causedBy(ViolationCause.ACCEPTS_EMPTY_REPLICA, "emea_2"));
     }
 
     @Test
@@ -119,7 +121,7 @@ class StepConditionCheckTest {
         assertOnlyViolates(
                 withPostconditions(RECOVERY, "await-APP-foo", new StreamNotOnServers(FOO, Worlds.names("us_1 us_2"))),
                 SafetyRule.EFFECT,
-                "they also hold if the stream has no leader");
+                causedBy(ViolationCause.ACCEPTS_LEADERLESS_STREAM));
     }
 
     @Test
@@ -127,9 +129,7 @@ class StepConditionCheckTest {
         List<Violation> violations =
                 withPostconditions(RECOVERY, "await-APP-foo", new StreamFullyReplicated(FOO, 3, 0));
 
-        assertThat(violations)
-                .singleElement()
-                .satisfies(v -> assertThat(v.sentence()).endsWith("they also hold if all messages are lost"));
+        assertThat(violations).singleElement().matches(causedBy(ViolationCause.ACCEPTS_EMPTY_STREAM));
     }
 
     @Test
@@ -140,7 +140,7 @@ class StepConditionCheckTest {
                         "restore-APP-usr3",
                         new StreamFullyReplicated(new StreamId("APP", "usr3"), 3, 0)),
                 SafetyRule.EFFECT,
-                "they also hold if all messages are lost");
+                causedBy(ViolationCause.ACCEPTS_EMPTY_STREAM));
     }
 
     @Test
@@ -152,7 +152,7 @@ class StepConditionCheckTest {
                         new MetaLeaderElected(),
                         new MetaCurrent(Worlds.names("emea_1 emea_2 emea_3 emea_4 us_2 us_3"))),
                 SafetyRule.EFFECT,
-                "they also hold if us_1 does not answer");
+                causedBy(ViolationCause.ACCEPTS_UNREACHABLE_SERVER, "us_1"));
     }
 
     @Test
@@ -160,7 +160,7 @@ class StepConditionCheckTest {
         assertOnlyViolates(
                 withPostconditions(RECOVERY, "census", new JetStreamEnabled(Worlds.names("emea_1 emea_2 emea_3"))),
                 SafetyRule.EFFECT,
-                "they also hold if us_1 of site us answers");
+                causedBy(ViolationCause.ACCEPTS_LOST_SERVER, "us_1"));
     }
 
     /** Conditions are part of the equivalence key, so a stream that differs only in one is simulated too. */
@@ -182,7 +182,7 @@ class StepConditionCheckTest {
                 withPostconditions(
                         scenario, "await-APP-foo3", new StreamFullyReplicated(new StreamId("APP", "foo3"), 3, 6)),
                 SafetyRule.AFTER,
-                "stream `foo3`");
+                causedBy(ViolationCause.STEP_NEVER_ENDS, "foo3"));
     }
 
     private static List<Violation> withPreconditions(PlannedScenario scenario, String step, Condition... conditions) {
@@ -206,8 +206,8 @@ class StepConditionCheckTest {
         return Simulator.prove(scenario.start(), altered).violations();
     }
 
-    private static void assertOnlyViolates(List<Violation> violations, SafetyRule rule, String words) {
+    private static void assertOnlyViolates(List<Violation> violations, SafetyRule rule, Predicate<Violation> cause) {
         assertThat(violations).extracting(Violation::rule).containsOnly(rule);
-        assertThat(violations).anyMatch(v -> v.sentence().contains(words));
+        assertThat(violations).anyMatch(cause);
     }
 }
