@@ -6,7 +6,10 @@ import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,15 +24,17 @@ final class LeaderOrderCheck {
         int executedSteps = batch.indexInPlan(trace.completedSteps(), plan);
         int traceStep = 0;
         int lastLeaderMove = -1;
+        var leaderMoveByStream = new HashMap<StreamId, Integer>();
         for (int step = 0; step < executedSteps; step++) {
             Action action = plan.get(step).action();
-            if (action.is(DISTURBS_LEADERS) && lastLeaderMove >= 0) {
+            int endangeredMove = findEndangeredMove(action, lastLeaderMove, leaderMoveByStream);
+            if (action.is(DISTURBS_LEADERS) && endangeredMove >= 0) {
                 return Optional.of(new Violation(
                         step,
                         ViolationCause.LEADER_MOVE_UNDONE,
                         /* stream= */ null,
                         action.describe() + " comes after "
-                                + plan.get(lastLeaderMove).action().describe() + ", which may undo it"));
+                                + plan.get(endangeredMove).action().describe() + ", which may undo it"));
             }
             boolean isFinalPlacement = action.stream() != null
                     || (!hasDepartingPeers(trace.before(traceStep), trace.expected())
@@ -39,6 +44,9 @@ final class LeaderOrderCheck {
                     && !allowsAnyLeader(action, trace.end())
                     && !preparesNextStep(plan, step)) {
                 lastLeaderMove = step;
+                if (action.stream() != null) {
+                    leaderMoveByStream.put(action.stream(), step);
+                }
             }
             if (traceStep < batch.indices().size() && batch.indices().get(traceStep) == step) {
                 traceStep++;
@@ -84,5 +92,17 @@ final class LeaderOrderCheck {
                             || (expected.isLeaving(peer)
                                     && world.reachableServers().contains(peer)));
         });
+    }
+
+    /**
+     * Returns the index of the last leader move that an action could undo, or -1. A step-down of sourcing streams
+     * displaces only their own leaders.
+     */
+    private static int findEndangeredMove(
+            Action action, int lastLeaderMove, Map<StreamId, Integer> leaderMoveByStream) {
+        return action.sourcingStreams().stream()
+                .mapToInt(stream -> leaderMoveByStream.getOrDefault(stream, -1))
+                .max()
+                .orElse(lastLeaderMove);
     }
 }
