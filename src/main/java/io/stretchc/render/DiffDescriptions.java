@@ -16,15 +16,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The texts that the renderers of a {@link TopologyDiff} share. Values that users chose are in backticks. */
 final class DiffDescriptions {
     private static final int MAX_LISTED = 6;
-    private static final Pattern QUOTED_VALUE = Pattern.compile("`[^`]*`");
 
     /** The effects that need an action, the most disruptive first. */
     private static final List<Effect> EFFECT_ORDER =
@@ -121,10 +118,10 @@ final class DiffDescriptions {
     private static List<String> generalizeReasons(ServerRow row) {
         Pattern serverName = Pattern.compile(
                 "(?<![\\w-])" + Pattern.quote(row.servers().get(0).text()) + "(?![\\w-])");
-        Function<MatchResult, String> generalizeValue = value ->
-                Matcher.quoteReplacement(serverName.matcher(value.group()).replaceAll("{server}"));
+        UnaryOperator<String> generalizeValue =
+                value -> serverName.matcher(value).replaceAll("{server}");
         return row.reasons().stream()
-                .map(reason -> QUOTED_VALUE.matcher(reason).replaceAll(generalizeValue))
+                .map(reason -> SentenceValues.replaceNames(reason, generalizeValue))
                 .toList();
     }
 

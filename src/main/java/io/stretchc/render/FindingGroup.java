@@ -3,8 +3,6 @@ package io.stretchc.render;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -15,7 +13,6 @@ import java.util.stream.IntStream;
  * @param message returns the message of a finding
  */
 record FindingGroup<T>(List<T> findings, Function<T, String> message) {
-    private static final Pattern QUOTED_NAME = Pattern.compile("`[^`]*`");
 
     /**
      * Groups findings, in the order of the first finding of each group.
@@ -23,9 +20,8 @@ record FindingGroup<T>(List<T> findings, Function<T, String> message) {
      * @param cause returns what else must be equal within a group
      */
     static <T> List<FindingGroup<T>> group(List<T> findings, Function<T, String> message, Function<T, Object> cause) {
-        Function<T, Object> key = finding -> List.of(
-                cause.apply(finding),
-                QUOTED_NAME.matcher(message.apply(finding)).replaceAll("`"));
+        Function<T, Object> key = finding ->
+                List.of(cause.apply(finding), SentenceValues.replaceNames(message.apply(finding), name -> "`"));
         return Grouping.byKey(findings, key).stream()
                 .map(similar -> new FindingGroup<>(similar, message))
                 .toList();
@@ -67,10 +63,6 @@ record FindingGroup<T>(List<T> findings, Function<T, String> message) {
     }
 
     private List<String> quotedNames(T finding) {
-        return QUOTED_NAME
-                .matcher(message.apply(finding))
-                .results()
-                .map(MatchResult::group)
-                .toList();
+        return SentenceValues.findNames(message.apply(finding));
     }
 }

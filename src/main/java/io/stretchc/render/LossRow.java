@@ -9,8 +9,6 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.NameLists;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,8 +20,6 @@ import java.util.stream.Stream;
  * @param label how the row is listed when it follows a similar one: its name, and the details that may differ
  */
 record LossRow(String name, String account, String outcome, boolean losesData, String explanation, String label) {
-    /** A name in backticks, or a number. Group 1 matches if the number counts messages. */
-    private static final Pattern NAME_OR_NUMBER = Pattern.compile("`[^`]*`|\\d+( messages?)?");
 
     /** Rows that differ only in what their labels show. Renderers show the first in full, and list the others. */
     record SimilarRows(LossRow first, List<LossRow> others) {
@@ -83,18 +79,14 @@ record LossRow(String name, String account, String outcome, boolean losesData, S
             return (deleted.upperBound() ? "up to " : "") + Messages.formatCount(deleted.messages(), "message");
         }
         if (loss.backup() != null) {
-            return loss.backup().describe().replace("`", "");
+            return SentenceValues.removeBackticks(loss.backup().describe());
         }
         return loss.survivors().isEmpty() ? "" : NameLists.joinAll(loss.survivors()) + ", up to " + loss.lastSequence();
     }
 
     /** Returns the explanation without message counts, and without the names and numbers that the label shows. */
     private String explanationWithoutLabelDetails() {
-        return NAME_OR_NUMBER.matcher(explanation).replaceAll(match -> {
-            boolean isMessageCount = match.group(1) != null;
-            boolean isInLabel = label.contains(match.group().replace("`", ""));
-            return isMessageCount || isInLabel ? "" : Matcher.quoteReplacement(match.group());
-        });
+        return SentenceValues.removeMessageCountsAndValuesOf(label, explanation);
     }
 
     private static String describeOutcome(LossEntry.Impact outcome) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +23,6 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
     private static final int MAX_ROUND_LENGTH = 4;
     private static final int MAX_NAMES_IN_TITLE = 6;
     private static final int MAX_STEPS_WITH_COMMANDS = 20;
-    private static final Pattern NAME_OR_NUMBER = Pattern.compile("`[^`]*`|\\d+( messages?)?");
 
     /** Splits the steps of a plan into groups. The point of no return is always the first step of its group. */
     static List<StepGroup> groupAll(Plan plan) {
@@ -50,9 +48,13 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
         List<?> conditionKinds = Stream.concat(step.before().stream(), step.after().stream())
                 .map(Object::getClass)
                 .toList();
-        String undo = step.undo() == null ? "" : removeNamesAndNumbers(step.undo());
+        String undo = step.undo() == null ? "" : SentenceValues.removeNamesAndNumbers(step.undo());
         return List.of(
-                step.action().getClass(), step.risk(), removeNamesAndNumbers(step.reason()), undo, conditionKinds);
+                step.action().getClass(),
+                step.risk(),
+                SentenceValues.removeNamesAndNumbers(step.reason()),
+                undo,
+                conditionKinds);
     }
 
     /** Returns the steps for the first server or stream. */
@@ -158,9 +160,5 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
 
     private static String titleOf(Step step) {
         return step.action().title();
-    }
-
-    private static String removeNamesAndNumbers(String sentence) {
-        return NAME_OR_NUMBER.matcher(sentence).replaceAll("");
     }
 }

@@ -15,9 +15,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * as invalid, and its shell runbook must not execute any text from the plan.
  */
 class ForgedPlanTest {
+    /** One in this many forgeries of each plan is rendered by default; the profile {@code all} renders the others. */
+    private static final int SAMPLE_INTERVAL = 7;
+
     private static final String SHELL_INJECTION =
             "x'\"; touch pwned; $(touch pwned) `touch pwned` & touch pwned\ntouch pwned\n#";
 
@@ -64,30 +69,31 @@ class ForgedPlanTest {
 
     @ParameterizedTest
     @MethodSource("plans")
-    void aPlanWithAnEmptiedListIsRenderedOrRejected(String plan) {
-        List<Forgery.Edit> edits = Forgery.withEmptiedLists(plan);
-
-        assertThat(edits).hasSizeGreaterThan(20);
-        edits.forEach(ForgedPlanTest::assertRenderedOrRejected);
+    void aForgedPlanIsRenderedOrRejected(String plan) {
+        Selection.SAMPLE.select(forgeries(plan), SAMPLE_INTERVAL).forEach(ForgedPlanTest::assertRenderedOrRejected);
     }
 
     @ParameterizedTest
     @MethodSource("plans")
-    void aPlanWithAnEmptyOrHostileTextIsRenderedOrRejected(String plan) {
-        List<Forgery.Edit> edits = Forgery.withReplacedTexts(
+    @Tag("exhaustive")
+    void everyRemainingForgedPlanIsRenderedOrRejected(String plan) {
+        Selection.REMAINDER.select(forgeries(plan), SAMPLE_INTERVAL).forEach(ForgedPlanTest::assertRenderedOrRejected);
+    }
+
+    /** Returns the variants of a plan with an emptied list, an empty or hostile text, or an extreme number. */
+    private static List<Forgery.Edit> forgeries(String plan) {
+        List<Forgery.Edit> emptiedLists = Forgery.withEmptiedLists(plan);
+        List<Forgery.Edit> replacedTexts = Forgery.withReplacedTexts(
                 plan, List.of("", "\n", "-x", SHELL_INJECTION, "\u0000\u001b[2J\u202e", "\ud800", "é".repeat(5_000)));
+        assertThat(emptiedLists).hasSizeGreaterThan(20);
+        assertThat(replacedTexts).hasSizeGreaterThan(30);
 
-        assertThat(edits).hasSizeGreaterThan(30);
-        edits.forEach(ForgedPlanTest::assertRenderedOrRejected);
-    }
-
-    @ParameterizedTest
-    @MethodSource("plans")
-    void aPlanWithAnExtremeNumberIsRenderedOrRejected(String plan) {
-        String yaml = plan;
+        var forgeries = new ArrayList<>(emptiedLists);
+        forgeries.addAll(replacedTexts);
         for (long number : new long[] {0, -1, Integer.MAX_VALUE, 999_999_999_999_999_999L, -999_999_999_999_999_999L}) {
-            Forgery.withReplacedNumbers(yaml, number).forEach(ForgedPlanTest::assertRenderedOrRejected);
+            forgeries.addAll(Forgery.withReplacedNumbers(plan, number));
         }
+        return forgeries;
     }
 
     @ParameterizedTest
@@ -99,7 +105,10 @@ class ForgedPlanTest {
 
         assertThat(shown.exit()).isEqualTo(1);
         assertThat(shown.out()).isEmpty();
-        assertThat(shown.err()).contains("This is not a valid plan").hasLineCount(1);
+        assertThat(read(forged))
+                .isInstanceOfSatisfying(
+                        PlanCodec.Reading.Bad.class,
+                        bad -> assertThat(shown.err()).contains(bad.reason()).hasLineCount(1));
     }
 
     /** The runbook is run to its end, ignoring failures. */
@@ -132,10 +141,11 @@ class ForgedPlanTest {
                         .doesNotThrowAnyException();
             }
         } else {
-            assertThat(((PlanCodec.Reading.Bad) reading).reason())
+            assertThat(reading)
                     .as(edit.place())
-                    .contains("This is not a valid plan")
-                    .hasLineCount(1);
+                    .isInstanceOfSatisfying(
+                            PlanCodec.Reading.Bad.class,
+                            bad -> assertThat(bad.reason()).as(edit.place()).hasLineCount(1));
         }
     }
 

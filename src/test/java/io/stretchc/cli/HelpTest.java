@@ -2,6 +2,7 @@ package io.stretchc.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import java.util.ArrayList;
@@ -66,8 +67,10 @@ class HelpTest {
         words.addAll(scenario.words());
         words.addAll(List.of("topologies/stretch.yaml", "--snapshot", "none.json"));
 
-        assertThat(Invocation.of(words.toArray(String[]::new)).err())
-                .startsWith("stretchc: The snapshot `none.json` cannot be read");
+        Invocation run = Invocation.of(words.toArray(String[]::new));
+
+        assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.INVALID.number());
+        assertThat(run.err()).contains("`none.json`");
     }
 
     @ParameterizedTest

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class HostileInputTest {
     /** One in this many cases runs by default; the profile {@code all} runs the others. */
-    private static final int SAMPLE_INTERVAL = 4;
+    private static final int SAMPLE_INTERVAL = 13;
 
     private static final int ROTATION_INTERVAL = 11;
     private static final int LONG_TEXT_LENGTH = 20_000;
@@ -48,19 +48,13 @@ class HostileInputTest {
     /** Hostile texts, and the check that puts them into one field. */
     private record Trial(String name, Consumer<List<String>> check, List<String> texts) {}
 
-    private enum Selection {
-        SAMPLE,
-        REMAINDER
-    }
-
     private static Stream<DynamicTest> tests(List<Trial> trials, Selection selection) {
         var tests = new ArrayList<DynamicTest>();
         int turn = 0;
         for (Trial trial : trials) {
             var share = new ArrayList<String>();
             for (String text : trial.texts) {
-                Selection selectionOfText = turn++ % SAMPLE_INTERVAL == 0 ? Selection.SAMPLE : Selection.REMAINDER;
-                if (selectionOfText == selection) {
+                if (selection.includes(turn++, SAMPLE_INTERVAL)) {
                     share.add(text);
                 }
             }
@@ -118,15 +112,28 @@ class HostileInputTest {
         return trials;
     }
 
-    /** Uses only a few fields, since YAML is read in the same way for all of them. */
     @TestFactory
     Stream<DynamicTest> aHostileCharacterThatIsNotEscapedIsRefusedOrCarriedLiterally() throws IOException {
+        return tests(unescapedCharacters(), Selection.SAMPLE);
+    }
+
+    @TestFactory
+    @Tag("exhaustive")
+    Stream<DynamicTest> everyRemainingUnescapedCharacterIsRefusedOrCarriedLiterally() throws IOException {
+        return tests(unescapedCharacters(), Selection.REMAINDER);
+    }
+
+    /** Uses only a few fields, since YAML is read in the same way for all of them. */
+    private static List<Trial> unescapedCharacters() throws IOException {
         HostileBase base = HostileBase.all().get(0);
-        return HostileValues.ALL.stream()
-                .filter(v -> v.codePoints().anyMatch(c -> c > 0x7e))
-                .flatMap(v -> Stream.of(
-                                "/defaults/extra/ping_interval", "/defaults/store_dir", "/streams/0/description")
-                        .map(p -> DynamicTest.dynamicTest(p + " " + v, () -> base.checkRaw(p, "x" + v + " y"))));
+        List<String> values = HostileValues.ALL.stream()
+                .filter(value -> value.codePoints().anyMatch(c -> c > 0x7e))
+                .map(value -> "x" + value + " y")
+                .toList();
+        return Stream.of("/defaults/extra/ping_interval", "/defaults/store_dir", "/streams/0/description")
+                .map(pointer ->
+                        new Trial(base + pointer, texts -> texts.forEach(text -> base.checkRaw(pointer, text)), values))
+                .toList();
     }
 
     @TestFactory

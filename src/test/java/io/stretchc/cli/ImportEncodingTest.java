@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.application.session.Terminal;
+import io.stretchc.golden.GoldenFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -22,13 +23,13 @@ class ImportEncodingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "UTF-16, '', 1, is saved as UTF-16",
-        "UTF-16LE, '', 1, is saved as UTF-16",
-        "UTF-8, \uFEFF, 1, is saved as UTF-8 with a byte-order mark (BOM)",
-        "UTF-8, '', 0, mean the same as these files"
+        "UTF-16, '', 1, utf-16.txt",
+        "UTF-16LE, '', 1, utf-16.txt",
+        "UTF-8, \uFEFF, 1, utf-8-bom.txt",
+        "UTF-8, '', 0, utf-8.txt"
     })
-    void importNamesAnEncodingThatNatsServerCannotRead(
-            String charset, String mark, int expectedExitCode, String expectedMessage) throws IOException {
+    void importNamesAnEncodingThatNatsServerCannotRead(String charset, String mark, int expectedExitCode, String golden)
+            throws IOException {
         Path file = Files.writeString(
                 home.resolve("n1.conf"),
                 mark + "server_name: n1\r\nport: 4300\r\njetstream { store_dir: /data }\r\n",
@@ -44,7 +45,8 @@ class ImportEncodingTest {
                 "import",
                 file.toString());
 
-        assertThat(err.toString()).contains(expectedMessage);
         assertThat(exitCode).isEqualTo(expectedExitCode);
+        new GoldenFile(Path.of("src/test/golden/cli/import-encoding", golden))
+                .assertMatches(err.toString().replace(home.toString(), "$WORK"));
     }
 }

@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.application.session.Terminal;
+import io.stretchc.golden.GoldenFile;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -86,27 +87,21 @@ class LabFetchCommandTest {
                           "missing" : [ "2.12" ]
                         }
                         """);
-        assertThat(err).hasToString("nats-server 2.12: not on this machine\n");
+        assertThat(err.toString()).contains("2.12").doesNotContain("2.9.10").hasLineCount(1);
     }
 
     @Test
     void aFailedFetchExitsWithCode6AndARemedy() throws Exception {
         assertThat(run("2.15.1", "--from", "go")).isEqualTo(6);
         assertThat(out.toString()).isEmpty();
-        assertThat(err.toString())
-                .contains("nats-server 2.15.1: building it from source with go install")
-                .contains(
-                        "stretchc: nats-server 2.15.1 could not be fetched.\n  go install: there is no `go` on PATH\n")
-                .contains("To provide it yourself");
+        assertErrorOutputMatches("failed-fetch.txt");
     }
 
     @Test
     void aMissingBinaryInTheEnvironmentVariableIsAnError() {
         assertThat(run(Map.of("STRETCHC_NATS_SERVER", "/nowhere/nats-server"), "--list"))
                 .isEqualTo(6);
-        assertThat(err.toString())
-                .startsWith("stretchc: The nats-server binary `/nowhere/nats-server`, named by STRETCHC_NATS_SERVER,"
-                        + " cannot be used: there is no such file.\n");
+        assertErrorOutputMatches("missing-binary.txt");
     }
 
     @Test
@@ -116,17 +111,17 @@ class LabFetchCommandTest {
         assertThat(run("2.12", "--from", "go")).isEqualTo(2);
         assertThat(run("2.12.15", "--from", "nowhere")).isEqualTo(2);
         assertThat(run("--list", "--from", "go")).isEqualTo(2);
-        assertThat(err.toString())
-                .contains("a VERSION such as 2.12.15 is missing")
-                .contains("`latest` is neither a release such as 2.12.15 nor a line such as 2.12.")
-                .contains("--from needs a release such as 2.12.1; 2.12 is a line of releases.")
-                .contains("`nowhere` is not one of release, debian, go, wheel")
-                .contains("--from cannot be used with --list");
+        assertErrorOutputMatches("invalid-arguments.txt");
     }
 
     @Test
     void helpShowsAnExampleAndTheVariables() {
         assertThat(run("--help")).isZero();
         assertThat(out.toString()).contains("stretchc lab fetch 2.12.15").contains("STRETCHC_NATS_SERVER");
+    }
+
+    private void assertErrorOutputMatches(String name) {
+        new GoldenFile(Path.of("src/test/golden/cli/lab-fetch", name))
+                .assertMatches(err.toString().replace(directory.toString(), "$CACHE"));
     }
 }

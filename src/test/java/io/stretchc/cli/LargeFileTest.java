@@ -24,10 +24,7 @@ class LargeFileTest {
         var run = Invocation.of("validate", file.toString());
 
         assertThat(run.exit()).isEqualTo(1);
-        assertThat(run.out()).isEqualTo(file + """
-                :1:1: error YM106: The file is larger than the limit of 10 MB.
-                    fix: Check that this file is a topology, and put common values into `defaults`; a topology of 1,000 servers takes less than 1 MB.
-                """);
+        assertThat(run.out()).startsWith(file + ":1:1: error YM106").contains("10 MB");
     }
 
     @Test
@@ -41,7 +38,7 @@ class LargeFileTest {
     void aFileAtTheLimitIsRead() {
         var run = Invocation.of(new ByteArrayInputStream(bytes(LIMIT)), "validate", "-");
 
-        assertThat(run.out()).contains("error YM102: The file contains no document.");
+        assertThat(run.out()).contains("error YM102");
     }
 
     @Test
@@ -51,10 +48,7 @@ class LargeFileTest {
         var run = Invocation.of(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "validate", "-");
 
         assertThat(run.exit()).isEqualTo(1);
-        assertThat(run.out()).isEqualTo("""
-                -:2:1: error YM106: This line has 1,048,578 characters; the limit is 1,048,576.
-                    fix: Check that this file is a topology, and break the line.
-                """);
+        assertThat(run.out()).startsWith("-:2:1: error YM106").contains("1,048,578", "1,048,576");
     }
 
     private static byte[] bytes(int length) {

@@ -6,6 +6,7 @@ import io.stretchc.Topologies;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.codec.PlanCodec;
 import java.io.BufferedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,7 +32,10 @@ class OutputOrderTest {
 
         Main.run(out, err, empty, Map.of(), Terminal.NONE, "validate", "-");
 
-        assertThat(terminal.toString()).startsWith("-:1:1: error YM102").endsWith("in 1 file\n");
+        Invocation separate = Invocation.of("validate", "-");
+        assertThat(separate.out()).startsWith("-:1:1: error YM102");
+        assertThat(separate.err()).isNotBlank();
+        assertThat(terminal).hasToString(separate.out() + separate.err());
     }
 
     @Test
@@ -52,7 +57,13 @@ class OutputOrderTest {
                 Terminal.of("out,err,80"),
                 words);
 
-        assertThat(out.toString()).contains("Steps\n  1. Count the servers").doesNotContain("format:");
+        byte[] planFile = Invocation.of(words).out().getBytes(StandardCharsets.UTF_8);
+        var reading =
+                (PlanCodec.Reading.Good) new PlanCodec().read(new ByteArrayInputStream(planFile), Integer.MAX_VALUE);
+        String firstTitle = reading.plan().steps().get(0).action().title();
+        assertThat(out.toString())
+                .containsIgnoringWhitespaces("1. " + firstTitle)
+                .doesNotContain("format:");
         assertThat(err.toString()).contains("-o plan.yaml");
     }
 }

@@ -7,6 +7,7 @@ import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.golden.GoldenFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code plan} checks {@code --from} against the digests that servers report, and also writes an empty plan. */
@@ -46,17 +48,17 @@ class PlanBaselineTest {
         Invocation plan = plan(running("before"), "--from", before);
 
         assertThat(plan.out()).contains("configure-us_1", "restart: []");
-        assertThat(plan.err()).doesNotContain("Not checked", "do not run");
+        assertErrorOutputMatches(plan, "confirmed.txt");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"after.yaml", "after/STRETCH"})
-    void aContradictedBaselineGivesThePlanFromTheLiveState(String from) throws IOException {
+    @CsvSource({"after.yaml, contradicted-topology.txt", "after/STRETCH, contradicted-directory.txt"})
+    void aContradictedBaselineGivesThePlanFromTheLiveState(String from, String golden) throws IOException {
         Invocation plan = plan(running("before"), "--from", work.resolve(from).toString(), "--detailed-exitcode");
 
         assertThat(plan.exit()).as(plan.toString()).isEqualTo(3);
         assertThat(plan.out()).contains("configure-us_1", "reload: []");
-        assertThat(plan.err()).contains("do not run");
+        assertErrorOutputMatches(plan, golden);
     }
 
     @Test
@@ -64,7 +66,7 @@ class PlanBaselineTest {
         Invocation plan = plan(running("after"), "--from", before, "--detailed-exitcode");
 
         assertThat(plan.exit()).as(plan.toString()).isZero();
-        assertThat(plan.err()).doesNotContain("Not checked");
+        assertErrorOutputMatches(plan, "at-target.txt");
     }
 
     @Test
@@ -74,7 +76,8 @@ class PlanBaselineTest {
 
         Invocation plan = plan(cluster, "--from", after);
 
-        assertThat(plan.err()).contains("Not checked on `us_1`").doesNotContain("is what the topology declares");
+        assertThat(plan.err()).contains("`us_1`");
+        assertErrorOutputMatches(plan, "without-digests.txt");
     }
 
     @Test
@@ -149,5 +152,10 @@ class PlanBaselineTest {
         return Invocation.of(
                 Stream.concat(Stream.of("plan", after, "--snapshot", snapshot.toString()), Stream.of(options))
                         .toArray(String[]::new));
+    }
+
+    private void assertErrorOutputMatches(Invocation plan, String name) {
+        String text = plan.err().replace(work.toString(), "$WORK").replaceAll("[0-9a-f]{12,}", "ID");
+        new GoldenFile(Path.of("src/test/golden/cli/plan-baseline", name)).assertMatches(text);
     }
 }

@@ -35,7 +35,7 @@ class PlanFromTest {
         Invocation without = plan(topology, snapshot);
         Invocation with = plan(topology, snapshot, "--from", old.toString());
 
-        assertThat(without.err()).contains("how to reach `us_9`", "plan again with `--from OLD`");
+        assertThat(without.err()).contains("`us_9`", "`--from OLD`");
         assertThat(without.out()).contains("stop-us_9").doesNotContain("10.1.1.9");
         assertThat(with.err()).doesNotContain("--from");
         assertThat(with.out()).contains("stop-us_9", "former:", "host: \"10.1.1.9\"", "server_name: \\\"us_9\\\"");

@@ -19,12 +19,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the offline commands on random valid topologies. {@code -Dtopologies=N} tries more. */
+/** Runs the offline commands on random valid topologies. {@code -Pall -Dtopologies=N} tries more. */
 class RandomTopologiesTest {
+    /** This many topologies run by default; the profile {@code all} runs the others. */
+    private static final int SAMPLE_SIZE = 6;
+
     private static final int USAGE = 2;
     private static final int INTERNAL_ERROR = 70;
 
@@ -58,13 +62,28 @@ class RandomTopologiesTest {
     @TempDir
     private Path home = Path.of("");
 
-    static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("topologies", 20));
+    static IntStream sampleSeeds() {
+        return IntStream.range(0, SAMPLE_SIZE);
+    }
+
+    static IntStream remainingSeeds() {
+        return IntStream.range(SAMPLE_SIZE, Integer.getInteger("topologies", 20));
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @MethodSource("sampleSeeds")
     void noOfflineCommandEndsWithAnInternalError(int seed) throws IOException {
+        assertNoInternalError(seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("remainingSeeds")
+    @Tag("exhaustive")
+    void noOfflineCommandEndsWithAnInternalErrorOnTheRemainingTopologies(int seed) throws IOException {
+        assertNoInternalError(seed);
+    }
+
+    private void assertNoInternalError(int seed) throws IOException {
         RandomTopology random = RandomTopology.anywhere(seed);
         Path file = Files.writeString(home.resolve("t.yaml"), random.text());
         Invocation validate = Invocation.of("validate", file.toString());

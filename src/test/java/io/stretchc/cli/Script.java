@@ -3,7 +3,6 @@ package io.stretchc.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.stretchc.golden.GoldenFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +45,18 @@ final class Script {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
     private static final Pattern ID = Pattern.compile("(?m)^id: \"sha256:([0-9a-f]{64})\"$");
 
+    /** What a script does when an output differs from the expected one. */
+    enum Mode {
+        /** Fails at the first difference. */
+        COMPARE,
+        /** Stores every output that differs in the archive, and fails at the end. */
+        REWRITE
+    }
+
     private final Path path;
     private final Txtar archive;
     private final Path work;
+    private final Mode mode;
     private final SortedMap<String, String> saved = new TreeMap<>();
     private final Map<String, String> rewritten = new LinkedHashMap<>();
     private byte[] input = new byte[0];
@@ -56,10 +64,11 @@ final class Script {
     private boolean exitSeen = true;
     private String id = "";
 
-    Script(Path path, Path work) throws IOException {
+    Script(Path path, Path work, Mode mode) throws IOException {
         this.path = path;
         this.archive = Txtar.parse(Files.readString(path));
         this.work = work;
+        this.mode = mode;
     }
 
     void run() throws IOException {
@@ -145,7 +154,7 @@ final class Script {
         if (file.equals("-")) {
             assertThat(text).isEmpty();
         } else if (!text.equals(archivedFile(file))) {
-            if (GoldenFile.isRewriting()) {
+            if (mode == Mode.REWRITE) {
                 rewritten.put(file, text);
             } else {
                 assertThat(text).isEqualTo(archivedFile(file));
@@ -175,7 +184,7 @@ final class Script {
 
     private String archivedFile(String name) {
         String text = rewritten.getOrDefault(name, archive.files().get(name));
-        return text == null && GoldenFile.isRewriting() ? "" : Objects.requireNonNull(text, name);
+        return text == null && mode == Mode.REWRITE ? "" : Objects.requireNonNull(text, name);
     }
 
     private Path pathArgument(List<String> words) {

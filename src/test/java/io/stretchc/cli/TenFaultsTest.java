@@ -27,7 +27,7 @@ class TenFaultsTest {
         var run = Invocation.of("validate", TOPOLOGY.toString(), "--format", format);
 
         assertThat(run.exit()).isEqualTo(1);
-        assertThat(run.err()).isEqualTo("9 errors, 1 warning, 0 hints in 1 file\n");
+        new GoldenFile(Path.of("src/test/golden/cli/ten-faults-summary.txt")).assertMatches(run.err());
         new GoldenFile(DIRECTORY.resolve("expected." + format)).assertMatches(run.out());
     }
 

@@ -24,12 +24,11 @@ class TopologyElsewhereTest {
                                     .snapshot(),
                             out);
         }
-        String hint = "To apply it, add the topology: `--topology " + topology + "`.";
 
         assertThat(plan(home, "plan.yaml").err()).doesNotContain("--topology");
         assertThat(plan(home, Files.createDirectory(home.resolve("plans")) + "/plan.yaml")
                         .err())
-                .contains(hint);
+                .contains("`--topology " + topology + "`");
     }
 
     private static Invocation plan(Path home, String file) {

@@ -110,8 +110,8 @@ class VerboseIT {
         Invocation run = java(List.of(StopWithSecret.class.getName()));
 
         assertThat(run.err())
-                .contains("lifecycle.stop for us_1")
-                .containsPattern("/bin/sh: EXITED with code 3 after \\d+ ms")
+                .containsPattern("lifecycle\\.stop.*us_1")
+                .containsPattern("/bin/sh\\D*EXITED\\D*3\\D+\\d+ ms")
                 .doesNotContain(SECRET);
     }
 

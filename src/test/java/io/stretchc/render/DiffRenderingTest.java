@@ -6,14 +6,18 @@ import io.stretchc.JsonOutput;
 import io.stretchc.Topologies;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DiffRenderingTest {
     /** GitHub refuses longer comments. */
     private static final int MAX_COMMENT_LENGTH = 65_536;
+
+    private static final String CLUSTER_MATCHES = DiffDescriptions.describeNoChange(DiffBaseline.LIVE_CLUSTER);
 
     @Test
     void jsonDiffMatchesItsSchema() throws IOException {
@@ -41,9 +45,9 @@ class DiffRenderingTest {
         TopologyDiff same = Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null);
 
         assertThat(TextDiff.render(same, DiffBaseline.LIVE_CLUSTER, Screen.FILE))
-                .isEqualTo("STRETCH  The cluster matches the topology.\n");
+                .isEqualTo("STRETCH  " + CLUSTER_MATCHES + "\n");
         assertThat(MarkdownDiff.render(same, DiffBaseline.LIVE_CLUSTER, "topology.yaml"))
-                .endsWith("\n\nThe cluster matches the topology.\n");
+                .endsWith("\n\n" + CLUSTER_MATCHES + "\n");
     }
 
     @Test
@@ -51,9 +55,10 @@ class DiffRenderingTest {
         TopologyDiff diff = Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null)
                 .withoutUnreachable(List.of(new ServerName("us_1")));
 
-        assertThat(TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, Screen.FILE))
-                .contains("Servers: 5 unchanged.", "warning: `us_1` does not answer, and is not compared.")
-                .doesNotContain("matches the topology");
+        String text = TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, Screen.FILE);
+
+        assertThat(text).contains("`us_1`").doesNotContain(CLUSTER_MATCHES);
+        new GoldenFile(Path.of("src/test/golden/render/diff-with-unreachable-server.txt")).assertMatches(text);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.stretchc.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.journal.StepState;
@@ -16,14 +17,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an HTML plan is complete, loads no other resource, and never treats a name as markup. */
 public class HtmlPlanTest {
+    private static final String PROGRESS_PARAGRAPH = "<p><strong>";
+
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.8", "2.12.15", "2.15.1"})
     void pageContainsEveryStepAndLoss(String version) {
@@ -37,24 +42,28 @@ public class HtmlPlanTest {
                 .hasSameSizeAs(StepGroup.groupAll(plan));
         assertThat(Pattern.compile("<li class=\"no-return").matcher(page).results())
                 .hasSize(1);
-        assertThat(page).doesNotContain("This run");
+        assertThat(page).doesNotContain(PROGRESS_PARAGRAPH);
     }
 
     @Test
     void repeatedStepsAreShownAsOneGroup() {
-        assertThat(describeGroups(LostSite.recover("2.10.27")))
-                .contains(
-                        "8–9 Wait until the stream foo of APP is whole; the same for em2",
-                        "10–12 Remove us_1 from the meta group; the same for us_2, us_3");
-        assertThat(describeGroups(PlannedScenario.of("restore", "2.12.15").plan()))
-                .contains("9–14 Remove us_1 from the meta group, wait until the stream usr3 of APP is whole,"
-                        + " stop the stand-in us_1 for good; the same for us_2");
+        Plan recovery = LostSite.recover("2.10.27");
+        Plan restoration = PlannedScenario.of("restore", "2.12.15").plan();
+
+        assertThat(StepGroup.groupAll(recovery))
+                .extracting(StepGroup::numberRange)
+                .contains("8–9", "10–12");
+        assertThat(StepGroup.groupAll(restoration))
+                .extracting(StepGroup::numberRange)
+                .contains("9–14");
+        golden("step-groups.txt").assertMatches(describeGroups(recovery) + "\n" + describeGroups(restoration));
     }
 
-    private static List<String> describeGroups(Plan plan) {
+    private static String describeGroups(Plan plan) {
         return StepGroup.groupAll(plan).stream()
-                .map(g -> g.numberRange() + " " + g.title())
-                .toList();
+                .filter(group -> group.steps().size() > 1)
+                .map(group -> group.numberRange() + " " + group.title() + "\n")
+                .collect(Collectors.joining());
     }
 
     @Test
@@ -63,9 +72,7 @@ public class HtmlPlanTest {
 
         assertThat(plan.steps()).hasSizeGreaterThan(4000);
         assertThat(StepGroup.groupAll(plan)).hasSizeLessThan(20);
-        assertThat(renderPage(view(plan)))
-                .hasSizeLessThan(150_000)
-                .contains("s1999", "the time to copy 2.0 TB of streams");
+        assertThat(renderPage(view(plan))).hasSizeLessThan(150_000).contains("s1999", "2.0 TB");
         assertThat(MarkdownPlan.render(view(plan))).hasSizeLessThan(150_000).contains("s1999");
     }
 
@@ -124,16 +131,19 @@ public class HtmlPlanTest {
         states.put(plan.steps().get(0).id(), StepState.DONE);
         states.put(plan.steps().get(1).id(), StepState.RUNNING);
 
-        String page = renderPage(view(plan).with(states));
+        PlanView run = view(plan).with(states);
+        String page = renderPage(run);
+        String markdown = MarkdownPlan.render(run);
 
-        assertThat(page)
-                .contains("This run: 1 of " + plan.steps().size() + " done")
-                .contains(">done</span>")
-                .contains(">running</span>")
-                .contains(">to do</span>");
-        assertThat(MarkdownPlan.render(view(plan).with(states)))
-                .contains("Count the servers that answer **done**", " **running**", " **to do**");
-        assertThat(MarkdownPlan.render(view(plan))).doesNotContain("**done**", "**to do**");
+        assertThat(page).contains(PROGRESS_PARAGRAPH);
+        golden("step-states.txt")
+                .assertMatches(addedLines(renderPage(view(plan)), page) + "\n"
+                        + addedLines(MarkdownPlan.render(view(plan)), markdown));
+    }
+
+    private static String addedLines(String before, String after) {
+        Set<String> known = before.lines().collect(Collectors.toSet());
+        return after.lines().filter(line -> !known.contains(line)).collect(Collectors.joining("\n", "", "\n"));
     }
 
     @Test
@@ -180,5 +190,9 @@ public class HtmlPlanTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static GoldenFile golden(String name) {
+        return new GoldenFile(Path.of("src/test/golden/render/plan-page", name));
     }
 }

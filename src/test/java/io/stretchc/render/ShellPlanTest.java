@@ -3,6 +3,7 @@ package io.stretchc.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.status.World;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.LostSite;
@@ -104,7 +105,9 @@ class ShellPlanTest {
             for (Condition condition : step.before()) {
                 assertThat(body)
                         .contains(
-                                condition instanceof Unreachable ? " || fail 'a server answers" : condition.describe());
+                                condition instanceof Unreachable unreachable
+                                        ? "silent " + ShellText.quoteNames(unreachable.servers()) + " || fail "
+                                        : condition.describe());
             }
             step.after().forEach(condition -> assertThat(body).contains(condition.describe()));
         }
@@ -118,7 +121,7 @@ class ShellPlanTest {
         markOtherStepsFinished(plan, "upgrade-");
 
         assertThat(runScript(writeScript(plan), "no\n")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).contains("keep a current majority without").doesNotContain("lame duck");
+        assertLastStepMatches("quorum-not-confirmed.txt");
     }
 
     @Test
@@ -126,7 +129,7 @@ class ShellPlanTest {
         environment.put("LAST", "4");
 
         assertThat(runSteps(LostSite.recover("2.10.27"), "move-APP-foo")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).contains("holds the stream `foo` up to sequence 5");
+        assertLastStepMatches("replica-lacks-messages.txt");
         assertThat(readCalls()).noneMatch(c -> c.startsWith("<stream><edit>"));
     }
 
@@ -146,12 +149,16 @@ class ShellPlanTest {
 
     @Test
     void aSecondRunResumesAfterTheFinishedSteps() throws Exception {
-        Path script = writeScript(LostSite.recover("2.10.27"));
+        Plan plan = LostSite.recover("2.10.27");
+        Path script = writeScript(plan);
         assertThat(runScript(script, "done\nno\n")).isEqualTo(EXIT_STOPPED);
         assertThat(temporary.resolve("progress")).hasContent("census\nattest-us");
+        assertThat(readOutput()).contains(instructionsOf(plan, "attest-us"));
 
         assertThat(runScript(script, "no\n")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).contains("copy the store directory").doesNotContain("somebody who can see the site");
+        assertThat(readOutput())
+                .contains(instructionsOf(plan, "copy-stores"))
+                .doesNotContain(instructionsOf(plan, "attest-us"));
     }
 
     /** Five messages arrive between two observations. */
@@ -239,7 +246,7 @@ class ShellPlanTest {
         environment.put("UP", "emea_1 emea_2 emea_3 us_1");
 
         assertThat(runSteps(LostSite.recover(version), "remove-us_1")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).endsWith("stopped: a server answers that must be down before this step: us_1\n");
+        assertLastStepMatches("removal-of-reachable-server.txt");
         assertThat(readCalls()).noneMatch(c -> c.contains("peer-remove"));
     }
 
@@ -248,7 +255,7 @@ class ShellPlanTest {
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
 
         assertThat(runSteps(LostSite.recover("2.15.1"), "remove-us_1")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).contains("stopped: this did not happen within 30 s: Remove us_1 from the meta group.");
+        assertLastStepMatches("removal-times-out.txt");
         assertThat(readCalls()).contains("<server><raft><peer-remove><-f><us_1><--context=admin>");
     }
 
@@ -262,7 +269,7 @@ class ShellPlanTest {
         environment.put("QUORUM", "4");
 
         assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).contains("stopped: this did not happen within 60 s: no server names a meta leader.");
+        assertLastStepMatches("rescue-with-named-leader.txt");
         assertThat(readCalls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
@@ -292,7 +299,7 @@ class ShellPlanTest {
         environment.put("UP", "emea_1 emea_2 emea_3 us_2");
 
         assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).contains("a server answers that must be down before this step");
+        assertLastStepMatches("rescue-with-reachable-lost-server.txt");
         assertThat(readCalls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
@@ -304,7 +311,7 @@ class ShellPlanTest {
         environment.put("LEADER", "");
 
         assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput()).endsWith("stopped: this nats CLI is too old to show a lowered quorum\n");
+        assertLastStepMatches("rescue-with-old-cli.txt");
     }
 
     @Test
@@ -312,8 +319,7 @@ class ShellPlanTest {
         environment.put("UP", "");
 
         assertThat(runSteps(LostSite.recover("2.15.1"), "rescue")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput())
-                .contains("stopped: this did not happen within 60 s: `emea_1`, `emea_2`, `emea_3` answer.");
+        assertLastStepMatches("rescue-without-servers.txt");
         assertThat(readCalls()).noneMatch(c -> c.contains("META.RESCUE"));
     }
 
@@ -323,11 +329,8 @@ class ShellPlanTest {
         environment.put("STREAM", "usr3");
 
         assertThat(runSteps(LostSite.recoverFromBackup("2.10.27"), "restore-")).isEqualTo(EXIT_STOPPED);
-        assertThat(readOutput())
-                .contains(
-                        "stopped: before this step, it must hold that no server holds a message of the stream `usr3`.")
-                .endsWith(
-                        "delete the stream with `nats stream rm -f --context=APP usr3`, then run this script again\n");
+        assertThat(readOutput()).contains("`nats stream rm -f --context=APP usr3`");
+        assertLastStepMatches("restore-over-messages.txt");
         assertThat(readCalls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
     }
 
@@ -360,6 +363,22 @@ class ShellPlanTest {
                 .toList();
         assertThat(others).hasSizeLessThan(plan.steps().size());
         Files.write(temporary.resolve("progress"), others);
+    }
+
+    private static String instructionsOf(Plan plan, String stepId) {
+        return plan.steps().stream()
+                .filter(step -> step.id().text().equals(stepId))
+                .findFirst()
+                .orElseThrow()
+                .byHand()
+                .instructions();
+    }
+
+    /** Compares the output of the step at which the script stopped with a golden file. */
+    private void assertLastStepMatches(String name) throws IOException {
+        String output = readOutput();
+        new GoldenFile(Path.of("src/test/golden/render/shell-stops", name))
+                .assertMatches(output.substring(output.lastIndexOf("\n== ") + 1));
     }
 
     private List<String> readCalls() throws IOException {

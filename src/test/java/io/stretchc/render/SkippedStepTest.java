@@ -1,17 +1,19 @@
 package io.stretchc.render;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.stretchc.application.session.Resources;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StepId;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SkippedStepTest {
@@ -21,17 +23,32 @@ class SkippedStepTest {
     void aDeclinedStepIsShownAsSkippedInEveryView() {
         PlanView view = finished(Map.of("copy-stores", Entry.How.DECLINED));
 
-        assertThat(TextPlan.render(view)).contains("SKIPPED: Copy the stores of");
-        assertThat(MarkdownPlan.render(view)).containsPattern("Copy the stores of .* \\*\\*skipped\\*\\*");
-        assertThat(HtmlPlan.render(view, Resources.page("plan")))
-                .containsPattern("Copy the stores of [^<]*<span class=\"badge skipped\">skipped<");
+        String title = PLAN.steps().stream()
+                .filter(step -> step.id().text().equals("copy-stores"))
+                .findFirst()
+                .orElseThrow()
+                .action()
+                .title();
+        String lines = Stream.of(
+                        TextPlan.render(view), MarkdownPlan.render(view), HtmlPlan.render(view, Resources.page("plan")))
+                .flatMap(String::lines)
+                .filter(line -> line.contains(title))
+                .collect(Collectors.joining("\n", "", "\n"));
+
+        golden("declined-step.txt").assertMatches(lines);
     }
 
     @Test
     void aSkippedStepIsNotHiddenInAGroupOfFinishedSteps() {
         PlanView view = finished(Map.of("remove-us_2", Entry.How.DELETED));
 
-        assertThat(MarkdownPlan.render(view)).contains("**2 of 3 done, 1 skipped**");
+        String row = MarkdownPlan.render(view)
+                .lines()
+                .filter(line -> line.startsWith("| 10–12 |"))
+                .findFirst()
+                .orElseThrow();
+
+        golden("partly-skipped-group.txt").assertMatches(row + "\n");
     }
 
     private static PlanView finished(Map<String, Entry.How> exceptions) {
@@ -43,5 +60,9 @@ class SkippedStepTest {
             states.put(step, progress.state(step));
         }
         return new PlanView(PLAN, "sha256:0", "plan.yaml").with(states);
+    }
+
+    private static GoldenFile golden(String name) {
+        return new GoldenFile(Path.of("src/test/golden/render/skipped-step", name));
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.stretchc.binary.Script;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.platform.process.ProcessResult.Ending;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +69,6 @@ class ProcessRunnerTest {
                     run("(sh -c 'echo $$ > new; mv new pid; exec sleep 600') & wait", Duration.ofSeconds(seconds));
 
             assertThat(result.ending()).isEqualTo(Ending.TIMED_OUT);
-            assertThat(result.failureReason()).isEqualTo("it did not end within the time limit");
         }
         long pid = Long.parseLong(Files.readString(begun).strip());
         await().untilAsserted(() ->
@@ -103,6 +105,18 @@ class ProcessRunnerTest {
                 .isEqualTo("two");
         assertThat(run("echo only this; exit 1", GENEROUS_TIMEOUT).failureReason())
                 .isEqualTo("only this");
-        assertThat(run("exit 4", GENEROUS_TIMEOUT).failureReason()).isEqualTo("it ended with exit status 4");
+        assertThat(run("exit 4", GENEROUS_TIMEOUT).failureReason()).containsPattern("\\b4\\b");
+    }
+
+    @Test
+    void theReasonForEachEndingMatchesTheGoldenFile() {
+        String reasons = Stream.of(
+                        new ProcessResult(Ending.EXITED, 4, "", ""),
+                        new ProcessResult(Ending.TIMED_OUT, -1, "", ""),
+                        new ProcessResult(Ending.NOT_STARTED, -1, "", "Permission denied"))
+                .map(result -> result.ending() + ": " + result.failureReason() + "\n")
+                .collect(Collectors.joining());
+
+        new GoldenFile(Path.of("src/test/golden/cli/process-failures.txt")).assertMatches(reasons);
     }
 }

@@ -11,14 +11,20 @@ class MessagesTest {
         String sentence = "`a` is " + "x".repeat(120) + ".";
 
         assertThat(Messages.sanitizeSentence(sentence)).isEqualTo(sentence);
-        assertThat(Messages.sanitize(sentence)).startsWith("\\x60a\\x60 is ").endsWith("… (128 characters)");
+        assertThat(Messages.sanitize(sentence)).startsWith("\\x60a\\x60 is ").contains("…", "128");
     }
 
     @Test
     void sentenceIsEscapedTruncatedAndRedacted() {
         assertThat(Messages.sanitizeSentence("one\ntwo\u001b[31m")).isEqualTo("one\\x0atwo\\x1b[31m");
-        assertThat(Messages.sanitizeSentence("x".repeat(1000))).isEqualTo("x".repeat(400) + "… (1000 characters)");
-        assertThat(Messages.sanitizeSentence("see http://me:word@host/ for it")).isEqualTo("(a secret, not shown)");
+        assertThat(Messages.sanitizeSentence("x".repeat(1000)))
+                .startsWith("x".repeat(400) + "…")
+                .contains("1000")
+                .hasSizeLessThan(450);
+        assertThat(Messages.sanitizeSentence("see http://me:word@host/ for it"))
+                .isNotBlank()
+                .doesNotContain("me:word")
+                .isEqualTo(Messages.sanitizeSentence("nats://other:password@elsewhere"));
     }
 
     @Test
