@@ -74,7 +74,7 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
      * @param version null if it is unknown, in which case all measured versions must agree
      */
     public Verdict verdict(String setting, String change, @Nullable ServerVersion version) {
-        List<String> results = rows.getOrDefault(setting + " " + change, rows.get(setting + " changed"));
+        List<String> results = findResults(setting, change);
         if (results == null) {
             return Verdict.restart("whether a reload is enough is not known");
         }
@@ -96,6 +96,15 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
             return Verdict.reload(versionsByResult.get(RELOAD) + " can reload it");
         }
         return Verdict.restart("whether " + Objects.requireNonNull(version) + " can reload it is not known");
+    }
+
+    /** Returns whether the table has results for this change of a setting, or for any change of it. */
+    public boolean isMeasured(String setting, String change) {
+        return findResults(setting, change) != null;
+    }
+
+    private @Nullable List<String> findResults(String setting, String change) {
+        return rows.getOrDefault(setting + " " + change, rows.get(setting + " changed"));
     }
 
     /** Returns whether a column is for the version itself or, if that was not measured, for one of its neighbours. */

@@ -15,6 +15,7 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerVersion;
 import java.io.IOException;
@@ -169,7 +170,8 @@ class TopologyImporterTest {
 
         assertThat(TopologyImporter.importCluster(servers("port: 4222"), VERSION, List.of(stream))
                         .text())
-                .contains("# The topology has no key for: allow_msg_ttl.\n");
+                .containsPattern("(?m)^ *#.*\\ballow_msg_ttl\\b")
+                .doesNotContain("sealed");
     }
 
     @Test
@@ -190,11 +192,11 @@ class TopologyImporterTest {
                                 streamWithLeader("E", "ha:3", null)))
                 .text();
 
-        assertThat(text).contains("""
+        assertCommentsMatchGolden("preferred-site", text);
+        assertThat(text.replaceAll("(?m)^ *#.*\n", "")).contains("""
                 placements:
                   - name: ha-1
                     tags: ["ha:1"]
-                    # A guess: the leaders of all its streams are there now.
                     preferred_site: us
                   - { name: ha-2, tags: ["ha:2"] }
                   - { name: ha-3, tags: ["ha:3"] }
@@ -308,8 +310,9 @@ class TopologyImporterTest {
                 "server_name: n3\ncluster { name: C, port: 6222, routes: [ nats://10.0.0.1:16222, nats://10.0.0.2:16222 ] }");
 
         assertReproduced(servers);
-        assertThat(TopologyImporter.importCluster(servers, VERSION, List.of()).text())
-                .contains("another port than that on which n1, n2, n3 listen");
+        assertCommentsMatchGolden(
+                "other-route-port",
+                TopologyImporter.importCluster(servers, VERSION, List.of()).text());
     }
 
     /** With a gateway, JetStream needs a route port. A server without JetStream does not. */
@@ -370,9 +373,11 @@ class TopologyImporterTest {
                 cluster { name: C, port: 6222, routes: [ nats://n-0.n-headless:6222, nats://n-1.n-headless:6222 ] }
                 """).get(0).expandToServers();
 
-        assertThat(TopologyImporter.importCluster(servers, VERSION, List.of()).text())
-                .contains("# Servers: those that the routes lead to; `server_name` comes from the environment.")
-                .contains("{ name: n-0, host: n-0.n-headless }", "{ name: n-1, host: n-1.n-headless }");
+        String text =
+                TopologyImporter.importCluster(servers, VERSION, List.of()).text();
+
+        assertCommentsMatchGolden("servers-from-routes", text);
+        assertThat(text).contains("{ name: n-0, host: n-0.n-headless }", "{ name: n-1, host: n-1.n-headless }");
     }
 
     @Test
@@ -608,11 +613,11 @@ class TopologyImporterTest {
                         + " nats://h4:6222 ] }\n")
                 .toArray(String[]::new);
 
-        assertThat(TopologyImporter.importCluster(servers(texts), VERSION, List.of())
-                        .text())
-                .contains("# Sites: a guess from the names of the servers.")
-                .contains("# Hosts: those of paris-1, paris-2, madrid-3, madrid-4 are a guess from the routes.")
-                .contains("name: paris\n", "name: madrid\n", "host: h4");
+        String text = TopologyImporter.importCluster(servers(texts), VERSION, List.of())
+                .text();
+
+        assertCommentsMatchGolden("guessed-sites-and-hosts", text);
+        assertThat(text).contains("name: paris\n", "name: madrid\n", "host: h4");
     }
 
     @Test
@@ -621,5 +626,14 @@ class TopologyImporterTest {
                 "server_metadata { tags: blue }\ncluster { name: C, port: 6222, routes: [ nats://n1:6222, nats://n2:6222 ] }";
 
         assertReproduced(servers("server_name: n1\n" + common, "server_name: n2\n" + common));
+    }
+
+    /** Compares the comment lines of an imported topology, which explain its guesses, with a golden file. */
+    private static void assertCommentsMatchGolden(String name, String topology) {
+        String comments = topology.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("#"))
+                .collect(Collectors.joining("\n", "", "\n"));
+        new GoldenFile(Path.of("src/test/golden/compiler/import-comments", name + ".txt")).assertMatches(comments);
     }
 }

@@ -2,7 +2,13 @@ package io.stretchc.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerVersion;
+import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,28 +27,60 @@ class ReloadTableTest {
 
     @ParameterizedTest
     @CsvSource({
-        "tags, changed, 2.10.27, true, 2.10.27 can reload it",
-        "tags, changed, 2.11.17, true, 2.10.27 and 2.12.15 can reload it",
-        "tags, changed, 2.15.3, true, 2.12.15 can reload it",
-        "max, raised, 2.10.27, false, '2.10.27 cannot reload it, so the server restarts'",
-        "max, raised, 2.12.15, true, 2.12.15 can reload it",
-        "max, raised, 2.11.17, false, '2.10.27 cannot reload it, so the server restarts'",
-        "max, raised, 2.9.0, false, '2.9.10 cannot reload it, so the server restarts'",
-        "new, added, 2.9.10, false, whether 2.9.10 can reload it is not known",
-        "remote, removed, 2.12.15, false, a reload crashes 2.12.15",
-        "tags, raised, 2.12.15, true, 2.12.15 can reload it",
-        "other, changed, 2.12.15, false, whether a reload is enough is not known"
+        "tags, changed, 2.10.27, true, 2.10.27",
+        "tags, changed, 2.11.17, true, 2.10.27 2.12.15",
+        "tags, changed, 2.15.3, true, 2.12.15",
+        "max, raised, 2.10.27, false, 2.10.27",
+        "max, raised, 2.12.15, true, 2.12.15",
+        "max, raised, 2.11.17, false, 2.10.27",
+        "max, raised, 2.9.0, false, 2.9.10",
+        "new, added, 2.9.10, false, 2.9.10",
+        "remote, removed, 2.12.15, false, 2.12.15",
+        "tags, raised, 2.12.15, true, 2.12.15",
+        "other, changed, 2.12.15, false, ''"
     })
     void reloadVerdictUsesTheVersionOrItsMeasuredNeighbours(
-            String setting, String change, String release, boolean reloads, String basis) {
-        assertThat(verdict(setting, change, release)).isEqualTo(new ReloadTable.Verdict(reloads, basis));
+            String setting, String change, String release, boolean reloads, String decidingVersions) {
+        ReloadTable.Verdict verdict = verdict(setting, change, release);
+
+        assertThat(verdict.isReloadable()).isEqualTo(reloads);
+        assertThat(namedVersions(verdict)).isEqualTo(decidingVersions);
     }
 
     @Test
     void reloadOnAnUnknownVersionNeedsAllVersionsToAgree() {
         assertThat(verdict("tags", "changed", null).isReloadable()).isTrue();
-        assertThat(verdict("max", "raised", null))
-                .isEqualTo(ReloadTable.Verdict.restart("2.9.10 and 2.10.27 cannot reload it, so the server restarts"));
+        assertThat(verdict("max", "raised", null).isReloadable()).isFalse();
+        assertThat(namedVersions(verdict("max", "raised", null))).isEqualTo("2.9.10 2.10.27");
+    }
+
+    @Test
+    void onlySettingsWithARowAreMeasured() {
+        assertThat(TABLE.isMeasured("tags", "raised")).isTrue();
+        assertThat(TABLE.isMeasured("max", "lowered")).isFalse();
+        assertThat(TABLE.isMeasured("other", "changed")).isFalse();
+    }
+
+    @Test
+    void basisOfEachResultMatchesTheGolden() {
+        String text = Stream.of(
+                        verdict("tags", "changed", "2.11.17"),
+                        verdict("max", "raised", null),
+                        verdict("new", "added", "2.9.10"),
+                        verdict("remote", "removed", "2.12.15"),
+                        verdict("other", "changed", "2.12.15"))
+                .map(verdict -> verdict.basis() + "\n")
+                .collect(Collectors.joining());
+
+        new GoldenFile(Path.of("src/test/golden/compiler/reload-verdicts.txt")).assertMatches(text);
+    }
+
+    private static String namedVersions(ReloadTable.Verdict verdict) {
+        return Pattern.compile("\\d+\\.\\d+\\.\\d+")
+                .matcher(verdict.basis())
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining(" "));
     }
 
     private static ReloadTable.Verdict verdict(String setting, String change, @Nullable String release) {

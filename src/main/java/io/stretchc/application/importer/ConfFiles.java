@@ -5,6 +5,7 @@ import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.conf.UnreadableVariable;
 import io.stretchc.importer.DeploymentFile;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
@@ -157,6 +158,7 @@ public final class ConfFiles {
                         + " is not here, so nothing is known of its settings."));
         readers.stream()
                 .flatMap(reader -> reader.unreadableVariables().stream())
+                .map(UnreadableVariable::describe)
                 .distinct()
                 .forEach(console::say);
     }

@@ -1,7 +1,5 @@
 package io.stretchc.change.diff;
 
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -11,9 +9,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
-import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,8 +42,9 @@ final class ChangeWarnings {
         collector.warnings.addAll(routeWarnings(servers));
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         if (!before.backbone().routes().equals(after.backbone().routes())) {
-            RouteAuthorization.describeRouteChange(after.backbone())
-                    .ifPresent(t -> collector.warnings.add(new Warning(Warning.Kind.FILES, t)));
+            RouteAuthorization.findRoutesVariable(after.backbone())
+                    .map(WarningCause.RoutesVariableOutdated::new)
+                    .ifPresent(collector::add);
         }
         collector.checkAddresses(servers);
         collector.checkLimits(servers, accounts);
@@ -76,28 +73,21 @@ final class ChangeWarnings {
                 .forEach(c -> streamsByImmutableSetting
                         .computeIfAbsent(c.name(), k -> new ArrayList<>())
                         .add(s.account() + "/" + s.name())));
-        streamsByImmutableSetting.forEach((setting, names) -> add(Warning.Kind.LIMITS, """
-                nats-server %s does not change `%s` of a stream, so `stretchc plan` refuses the change of %s. Declare the value
-                that [it has|they have]. Or create a stream with another name, copy the messages into it (`sources`), and then
-                delete the old one.""", version, setting, names));
+        streamsByImmutableSetting.forEach(
+                (setting, names) -> add(new WarningCause.ImmutableStreamSetting(version, setting, names)));
         List<String> truncated = streams.stream()
                 .filter(s -> s.settings().stream()
                         .anyMatch(c -> StreamUpdateRules.mayDeleteMessages(c, Long.MAX_VALUE, Long.MAX_VALUE)))
                 .map(s -> s.account() + "/" + s.name())
                 .toList();
         if (!truncated.isEmpty()) {
-            add(Warning.Kind.LIMITS, """
-                    nats-server deletes the messages that are beyond the new limits of %s, as soon as the change is
-                    applied. `stretchc backup` keeps them.""", Messages.quoteAll(truncated));
+            add(new WarningCause.StreamLimitsLowered(truncated));
         }
     }
 
     private void checkClusterName(String name, String newName) {
         if (!name.equals(newName)) {
-            add(Warning.Kind.CLUSTER_NAME, """
-                    The name of the cluster changes from `%s` to `%s`. Servers accept that and then no longer find their
-                    streams. Keep the name; for another one, build a new cluster beside this one and move the streams
-                    there.""", name, newName);
+            add(new WarningCause.ClusterRenamed(name, newName));
         }
     }
 
@@ -106,46 +96,18 @@ final class ChangeWarnings {
         String domain = Objects.requireNonNullElse(before.backbone().domain(), "");
         String newDomain = Objects.requireNonNullElse(after.backbone().domain(), "");
         if (!domain.equals(newDomain)) {
-            add(Warning.Kind.DOMAIN, """
-                    The JetStream domain changes from %s to %s. Mirrors, sources and clients that name the old
-                    domain no longer reach the streams. Change them in the same hour.""", quoteOrNone(domain), quoteOrNone(newDomain));
+            add(new WarningCause.DomainChanged(domain, newDomain));
         }
         String tag = before.backbone().uniqueTag().prefix();
         String newTag = after.backbone().uniqueTag().prefix();
         if (!tag.equals(newTag)) {
-            add(Warning.Kind.UNIQUE_TAG, """
-                    The unique tag changes from %s to %s. When a stream is placed, only the value of the meta leader
-                    counts. Create and move no stream until all servers were restarted, and restart the meta leader
-                    last.""", quoteOrNone(tag), quoteOrNone(newTag));
+            add(new WarningCause.UniqueTagChanged(tag, newTag));
         }
         ServerVersion version = before.backbone().version();
         ServerVersion newVersion = after.backbone().version();
         if (version != null && newVersion != null && !version.equals(newVersion)) {
-            String advice = Upgrades.isUpgrade(version, newVersion)
-                    ? describeUpgrade(version, newVersion)
-                    : Messages.joinLines("""
-                    Servers of an older release do not serve streams and consumers with settings that only the newer one
-                    has, so restart one first, and look at its streams.""");
-            add(Warning.Kind.RELEASE, """
-                    The release changes from %s to %s. %s Create, scale and move no stream until all servers run %s.
-                    """, version, newVersion, advice, newVersion);
+            add(new WarningCause.VersionChanged(version, newVersion));
         }
-    }
-
-    private static String describeUpgrade(ServerVersion from, ServerVersion to) {
-        List<ServerVersion> path = Upgrades.path(from, to);
-        String first = "`stretchc plan --release " + to + "` restarts one server at a time, the meta leader last.";
-        if (path.size() == 1) {
-            return first;
-        }
-        String harm = Upgrades.describeIncompatibility(from, to).orElseThrow();
-        return Messages.format("""
-                %s All servers run %s in between: %s and %s must not run side by side, since %s.
-                """, first, path.get(0), from, to, harm);
-    }
-
-    private static String quoteOrNone(String value) {
-        return value.isEmpty() ? "none" : Messages.quote(value);
     }
 
     private void checkMembership(List<ServerChange> servers) {
@@ -156,35 +118,21 @@ final class ChangeWarnings {
                 && servers.stream()
                         .filter(s -> s.effect() == Effect.RENAMED)
                         .allMatch(ServerChange::isNextGeneration)) {
-            add(Warning.Kind.MEMBERSHIP, """
-                    These are the names that a plan gives to the servers of a site that comes back. If it has done so,
-                    they run already, and nothing else changes.""");
+            add(new WarningCause.NextGeneration());
         } else if (renamed > 0) {
             boolean shared =
                     servers.stream().anyMatch(s -> s.sharesAddressWith().isPresent());
-            String ports = shared ? " Both run for a while, so the new one needs ports or a host of its own." : "";
-            add(Warning.Kind.MEMBERSHIP, """
-                    %s renamed. For the cluster that is a new server, and the old one leaves:
-                    `stretchc plan` starts the new one, moves the streams to it, and then removes the old one.%s
-                    """, renamed == 1 ? "A server is" : renamed + " servers are", ports);
+            add(new WarningCause.ServersRenamed(renamed, shared));
         } else if (joining + leaving > 1) {
-            add(Warning.Kind.MEMBERSHIP, """
-                    %s servers join and %s leave. `stretchc plan` changes one at a time, and waits until all members are
-                    current.""", joining, leaving);
+            add(new WarningCause.SeveralMembersChange(joining, leaving));
         }
         List<ServerChange> rerouted = servers.stream()
                 .filter(s -> s.effect() == Effect.RELOAD && s.changesSetting("cluster.routes"))
                 .toList();
         if (leaving > 0 && !rerouted.stream().allMatch(ServerChange::changesOnlyRoutes)) {
-            add(Warning.Kind.MEMBERSHIP, """
-                    Servers read a new list of routes together with other settings, while servers that the list no
-                    longer has still run. Their routes are closed, and streams can pause for some seconds. To avoid
-                    that, make two changes, and apply each: first the settings, then the servers.""");
+            add(new WarningCause.RoutesDroppedWithOtherSettings());
         } else if (leaving > 0 && !rerouted.isEmpty()) {
-            add(Warning.Kind.MEMBERSHIP, """
-                    A server that reads its new list of routes closes its routes to servers that are no longer in it,
-                    even if they run. `stretchc plan` reloads the list when they have left. If you change the servers by
-                    hand, do the same.""");
+            add(new WarningCause.RoutesDropped());
         }
     }
 
@@ -202,23 +150,13 @@ final class ChangeWarnings {
         servers.forEach(s -> s.settings().forEach(j -> changed.add(j.change().kind())));
         var warnings = new ArrayList<Warning>();
         if (changed.stream().anyMatch(k -> k.matches("cluster\\.authorization\\.(user|password|token)"))) {
-            warnings.add(Warning.of(Warning.Kind.ROUTES, """
-                    The login of the routes changes. The first server with the new login would be cut off from the
-                    others. Make two changes of it, and apply each: first remove `authorization`, then declare the new
-                    login."""));
+            warnings.add(new Warning(new WarningCause.RouteCredentialsChanged()));
         }
         if (changed.containsAll(List.of("cluster.tls.ca_file", "cluster.tls.cert_file"))) {
-            warnings.add(Warning.of(Warning.Kind.ROUTES, """
-                    The CA and the certificates of the routes change at once. Servers with the old ones and servers with
-                    the new ones would refuse each other's connections. Make three changes of it, and apply each: first
-                    a `ca_file` that contains both CAs, then the new certificates, then a `ca_file` with the new CA
-                    only."""));
+            warnings.add(new Warning(new WarningCause.RouteCertificatesChanged()));
         }
         if (changed.contains("cluster.tls") && count(servers, Effect.RESTART) > 0) {
-            warnings.add(Warning.of(Warning.Kind.ROUTES, """
-                    The routes change between TLS and plain connections, and servers restart for other settings. A
-                    server that restarts meanwhile would be cut off from the others. Change `tls` alone first, and apply
-                    that: servers take it by a reload, and keep their routes."""));
+            warnings.add(new Warning(new WarningCause.RouteTlsSwitched()));
         }
         return warnings;
     }
@@ -231,9 +169,7 @@ final class ChangeWarnings {
                 .map(ServerChange::name)
                 .toList();
         if (!readdressed.isEmpty()) {
-            add(Warning.Kind.ADDRESSES, """
-                    Addresses change on %s. Give clients, contexts, leaf nodes and gateways the new ones before the old
-                    ones close.""", readdressed);
+            add(new WarningCause.AddressesChanged(readdressed));
         }
     }
 
@@ -246,27 +182,18 @@ final class ChangeWarnings {
                     .forEach(c ->
                             lowered.computeIfAbsent(c, k -> new ArrayList<>()).add(server.name()));
         }
-        lowered.forEach((c, names) -> warnOfLoweredLimit(c, " on " + Messages.quoteAll(names)));
+        lowered.forEach((c, names) -> add(new WarningCause.ServerLimitLowered(c, names)));
         accounts.forEach(a -> a.settings().stream()
                 .map(ClassifiedChange::change)
                 .filter(ChangeWarnings::isLoweredLimit)
-                .forEach(c -> warnOfLoweredLimit(c, " in " + Messages.quote(a.cluster()))));
+                .forEach(c -> add(new WarningCause.AccountLimitLowered(c, a.cluster()))));
     }
 
     private static boolean isLoweredLimit(SettingChange change) {
         return change.how() == SettingChange.How.LOWERED && change.name().contains("max_");
     }
 
-    private void warnOfLoweredLimit(SettingChange change, String where) {
-        String before = change.formatValue(change.before());
-        String after = change.formatValue(change.after());
-        add(Warning.Kind.LIMITS, """
-                The limit `%s` shrinks from %s to %s%s. Check first that less is in use.
-                """, change.name(), before, after, where);
-    }
-
-    @FormatMethod
-    private void add(Warning.Kind kind, @FormatString String text, Object... values) {
-        warnings.add(Warning.of(kind, text, values));
+    private void add(WarningCause cause) {
+        warnings.add(new Warning(cause));
     }
 }

@@ -126,16 +126,14 @@ public final class ConfComparison {
     List<Warning> warnings() {
         var warnings = new ArrayList<>(variableWarnings);
         if (!newFiles.isEmpty()) {
-            warnings.add(0, Warning.of(Warning.Kind.FILES, """
-                    The compiled configurations read files that these do not: %s. Copy them to each host first: without
-                    them, a server refuses to reload, and does not start.""", newFiles));
+            warnings.add(0, new Warning(new WarningCause.NewReferencedFiles(List.copyOf(newFiles))));
         }
         return warnings;
     }
 
     static List<Warning> variableWarnings(ConfReader reader) {
         return reader.unreadableVariables().stream()
-                .map(text -> new Warning(Warning.Kind.VARIABLE, text))
+                .map(variable -> new Warning(new WarningCause.VariableUnreadable(variable)))
                 .toList();
     }
 

@@ -52,18 +52,11 @@ final class EncryptionChanges {
         var warnings = new ArrayList<Warning>();
         List<ServerName> lost = affectedServers(servers, KEY_LOST);
         if (!lost.isEmpty()) {
-            warnings.add(Warning.of(Warning.Kind.STREAMS, """
-                    %s could no longer read [its store|their stores]: the JetStream encryption key is removed or replaced.
-                    To rotate it, set the new key as `key` and the old one as `prev_key` (2.10 and later), apply that, and
-                    then remove `prev_key`. To end encryption, add new servers without a key, and then remove the old
-                    ones.""", lost));
+            warnings.add(new Warning(new WarningCause.EncryptionKeyLost(lost)));
         }
         List<ServerName> unverified = affectedServers(servers, KEY_UNVERIFIED);
         if (!unverified.isEmpty()) {
-            warnings.add(Warning.of(Warning.Kind.STREAMS, """
-                    %s may be unable to read [its store|their stores] after a restart: the configuration differs in a setting
-                    that servers do not report, which may be the JetStream encryption key. Plan again with `--from` and the
-                    topology or the configurations that run now.""", unverified));
+            warnings.add(new Warning(new WarningCause.EncryptionKeyUnverified(unverified)));
         }
         return warnings;
     }

@@ -202,9 +202,7 @@ final class SnapshotComparison {
     List<Warning> warnings() {
         var warnings = new ArrayList<>(variableWarnings);
         if (!partiallyCompared.isEmpty()) {
-            warnings.add(Warning.of(Warning.Kind.UNSEEN, """
-                    The snapshot has only some of the settings of %s. Other settings may differ too, and changing them
-                    may need a restart. `stretchc verify --config FILE` compares all settings.""", partiallyCompared));
+            warnings.add(new Warning(new WarningCause.PartlyCompared(List.copyOf(partiallyCompared))));
         }
         return warnings;
     }

@@ -23,10 +23,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Streams that a change would make nats-server delete or stop serving.
  *
- * @param sentence what happens to which streams
- * @param remedy how to make the change without losing them
+ * @param affected the names of the accounts for {@link DestructiveChange#ACCOUNT}, and otherwise of the servers
  */
-public record StreamsAtRisk(String sentence, String remedy) {
+public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
+    /** Returns what happens to which streams. */
+    public String sentence() {
+        return change.describeEffect(affected);
+    }
+
+    /** Returns how to make the change without losing the streams. */
+    public String remedy() {
+        return change.remedy();
+    }
+
     /** Returns the risks of a change between two topologies, for any streams that may exist. */
     static List<StreamsAtRisk> of(ResolvedTopology before, ResolvedTopology after, List<ServerChange> servers) {
         if (before.backbone().voters().isEmpty()) {
@@ -66,13 +75,14 @@ public record StreamsAtRisk(String sentence, String remedy) {
                     .filter(s -> isAffected.test(s, change.affectedServers))
                     .toList();
             if (!affected.isEmpty()) {
-                risks.add(change.describeFor(affected));
+                risks.add(new StreamsAtRisk(
+                        change, affected.stream().map(ServerName::text).toList()));
             }
         }
         var unreachable = new TreeSet<>(accounts);
         unreachable.removeIf(a -> servesAccount(after.source(), a));
         if (!unreachable.isEmpty()) {
-            risks.add(DestructiveChange.ACCOUNT.describeFor(unreachable));
+            risks.add(new StreamsAtRisk(DestructiveChange.ACCOUNT, List.copyOf(unreachable)));
         }
         return risks;
     }
@@ -119,6 +129,6 @@ public record StreamsAtRisk(String sentence, String remedy) {
     }
 
     Warning toWarning() {
-        return new Warning(Warning.Kind.STREAMS, sentence + " " + remedy);
+        return new Warning(new WarningCause.StreamsEndangered(this));
     }
 }

@@ -102,9 +102,13 @@ public record TopologyComparison(
 
     /** Returns why servers cannot take these changes one at a time; empty if they can. */
     public static List<String> findRolloutObstacles(List<ServerChange> servers) {
+        return rolloutWarnings(servers).stream().map(Warning::text).toList();
+    }
+
+    /** Returns the warnings about the changes that servers cannot take one at a time. */
+    public static List<Warning> rolloutWarnings(List<ServerChange> servers) {
         return Stream.concat(
                         ChangeWarnings.routeWarnings(servers).stream(), EncryptionChanges.warnings(servers).stream())
-                .map(Warning::text)
                 .toList();
     }
 

@@ -43,7 +43,7 @@ public record TopologyDiff(
                 servers,
                 findings.stream()
                         .filter(f -> !known.contains(f.code() + f.message()))
-                        .map(f -> new Warning(Warning.Kind.FINDING, f.code() + ": " + f.message() + " " + f.fix())));
+                        .map(f -> new Warning(new WarningCause.NewFinding(f))));
     }
 
     /** Leaves out unreachable servers, which cannot be compared, and warns of them. */
@@ -53,8 +53,7 @@ public record TopologyDiff(
         }
         List<ServerChange> others =
                 servers.stream().filter(s -> !unreachable.contains(s.name())).toList();
-        return with(others, Stream.of(Warning.of(Warning.Kind.MEMBERSHIP, """
-                %s [does|do] not answer, and [is|are] not compared.""", unreachable)));
+        return with(others, Stream.of(new Warning(new WarningCause.ServersUnreachable(unreachable))));
     }
 
     private TopologyDiff with(List<ServerChange> others, Stream<Warning> additionalWarnings) {

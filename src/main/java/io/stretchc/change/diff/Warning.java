@@ -1,34 +1,34 @@
 package io.stretchc.change.diff;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.platform.text.Messages;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/**
- * Something that a reviewer must know before a change is applied.
- *
- * @param text what happens, and what to do about it
- */
-public record Warning(
-        @JsonProperty("kind") Kind kind,
-        @JsonProperty("text") String text) {
-    /** Creates a warning from a template, which is filled in by {@link Messages#format}. */
-    @FormatMethod
-    static Warning of(Kind kind, @FormatString String text, Object... values) {
-        return new Warning(kind, Messages.format(text, values));
+/** Something that a reviewer must know before a change is applied. */
+@JsonPropertyOrder({"kind", "text"})
+public record Warning(@JsonIgnore WarningCause cause) {
+    @JsonProperty("kind")
+    public Kind kind() {
+        return cause.kind();
+    }
+
+    /** Returns what happens, and what to do about it. */
+    @JsonProperty("text")
+    public String text() {
+        return cause.describe();
     }
 
     /** Warns of the files with secrets that only the new configurations include; empty if there are none. */
     public static Optional<Warning> ofNewSecretFiles(ClusterModel before, ClusterModel after) {
         SortedSet<String> files = after.secretFiles();
         files.removeAll(before.secretFiles());
-        return Optional.of(of(Kind.FILES, """
-                The new configurations include files that the former ones do not: %s. Put them beside `accounts.conf` on each host
-                first: without them, a server refuses to reload, and does not start.""", files)).filter(w -> !files.isEmpty());
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Warning(new WarningCause.NewSecretFiles(List.copyOf(files))));
     }
 
     /** The kinds of warnings, in the order in which they are listed. */

@@ -49,18 +49,19 @@ public record RecoveryForecast(
 
     private static SurvivalTable.Recovery summarize(@Nullable PlanResult result, ToIntFunction<Plan> stepCounter) {
         if (result == null) {
-            return new SurvivalTable.Recovery(0, "not planned: the topology has no `server_version`");
+            return SurvivalTable.Recovery.withoutPlan("not planned: the topology has no `server_version`");
         }
         if (result instanceof PlanResult.Planned planned) {
             Technique technique = planned.plan().strategy().technique();
             int steps = stepCounter.applyAsInt(planned.plan());
-            String techniqueText = technique == null ? "" : ", by " + technique.title();
-            return new SurvivalTable.Recovery(steps, steps + " steps" + techniqueText);
+            String method = technique == null ? "" : "by " + technique.title();
+            String text = steps + " steps" + (method.isEmpty() ? "" : ", " + method);
+            return new SurvivalTable.Recovery(steps, text, method);
         }
         String reason = result instanceof PlanResult.Refused refused
                 ? "none: " + refused.reasons().get(0).problem()
                 : "none needed";
-        return new SurvivalTable.Recovery(0, reason);
+        return SurvivalTable.Recovery.withoutPlan(reason);
     }
 
     /** Plans the recovery from a loss; empty if the version is unknown. */

@@ -1,5 +1,6 @@
 package io.stretchc.change.survival;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -49,10 +50,16 @@ public record SurvivalTable(
      *
      * @param steps the number of steps of the plan; 0 if there is none
      * @param text the number of steps and the technique, or why there is no plan
+     * @param method the text without the number of steps; empty for a plan without a technique
      */
     public record Recovery(
             @JsonProperty("steps") int steps,
-            @JsonProperty("text") String text) {}
+            @JsonProperty("text") String text,
+            @JsonIgnore String method) {
+        static Recovery withoutPlan(String reason) {
+            return new Recovery(0, reason, reason);
+        }
+    }
 
     /**
      * Builds the table.

@@ -5,8 +5,8 @@ import io.stretchc.platform.text.Messages;
 
 /** Thrown if a nats-server configuration cannot be read. The message starts with the file and the line. */
 public final class ConfException extends StretchcException {
-    public ConfException(String file, int line, String reason) {
-        super(Kind.INVALID, Messages.sanitize(file) + ":" + line + ": " + reason);
+    ConfException(String file, int line, SyntaxProblem problem, String description) {
+        super(Kind.INVALID, problem, Messages.sanitize(file) + ":" + line + ": " + description);
     }
 
     /** Creates an error that concerns no particular line. */

@@ -54,7 +54,7 @@ public final class ConfReader {
     private final Map<String, ConfBlock> parsedIncludes = new HashMap<>();
 
     private final Set<String> missingIncludes = new HashSet<>();
-    private final Map<String, String> unreadableVariables = new TreeMap<>();
+    private final Map<String, UnreadableVariable> unreadableVariables = new TreeMap<>();
     private boolean isExact = true;
 
     /** The files and variables that are being parsed, innermost first, to detect cycles. */
@@ -114,11 +114,8 @@ public final class ConfReader {
         return missingIncludes;
     }
 
-    /**
-     * Returns a message for each environment variable whose value nats-server could not parse, with its first use and a
-     * remedy. Such a variable stays unresolved. The messages do not show the values, which may be secret.
-     */
-    public Collection<String> unreadableVariables() {
+    /** Returns the environment variables whose values nats-server could not parse. They stay unresolved. */
+    public Collection<UnreadableVariable> unreadableVariables() {
         return unreadableVariables.values();
     }
 
@@ -155,7 +152,7 @@ public final class ConfReader {
                 readEntries(top, BlockEnd.END_OF_FILE);
             }
             if (!text.substring(position).isBlank()) {
-                throw syntaxError(position, "nothing can follow the last `}`.");
+                throw syntaxError(position, SyntaxProblem.TEXT_AFTER_END, "nothing can follow the last `}`.");
             }
             return top;
         }
@@ -168,7 +165,8 @@ public final class ConfReader {
         private void enter(ConfBlock block) throws ConfException {
             openBlocks.push(block);
             if (openBlocks.size() > MAX_DEPTH) {
-                throw syntaxError(position, "blocks are nested deeper than %s.", MAX_DEPTH);
+                throw syntaxError(
+                        position, SyntaxProblem.NESTED_TOO_DEEP, "blocks are nested deeper than %s.", MAX_DEPTH);
             }
         }
 
@@ -186,7 +184,7 @@ public final class ConfReader {
                 skipWhitespaceAndComments();
             }
             if (end == BlockEnd.CLOSING_BRACE && peek() == 0) {
-                throw syntaxError(start, "the block that begins here has no end.");
+                throw syntaxError(start, SyntaxProblem.UNCLOSED_BLOCK, "the block that begins here has no end.");
             }
             skipIfNext('}');
             openBlocks.pop();
@@ -208,11 +206,15 @@ public final class ConfReader {
                 boolean topLevel = openBlocks.size() == 1;
                 boolean onLaterLine = peekWord(separator, "\r\n").length() < position - separator;
                 if (topLevel && onLaterLine) {
-                    throw syntaxError(start, "the value of `%s` must begin on the same line.", name);
+                    throw syntaxError(
+                            start,
+                            SyntaxProblem.VALUE_ON_NEXT_LINE,
+                            "the value of `%s` must begin on the same line.",
+                            name);
                 }
             }
             if (position == text.length() || peek() == '}') {
-                throw syntaxError(start, "the setting `%s` has no value.", name);
+                throw syntaxError(start, SyntaxProblem.SETTING_WITHOUT_VALUE, "the setting `%s` has no value.", name);
             }
             String variable = peek() == '$' ? peekWord(position) : "";
             boolean isReference = !variable.isEmpty() && !variable.startsWith(BCRYPT_PREFIX);
@@ -226,7 +228,8 @@ public final class ConfReader {
         private String readName() throws ConfException {
             String name = peekWord(position, " \t\r\n:=");
             if (name.isEmpty() || ",;]/".indexOf(name.charAt(0)) >= 0) {
-                throw syntaxError(position, "a name is missing before `%s`.", text.charAt(position));
+                throw syntaxError(
+                        position, SyntaxProblem.MISSING_NAME, "a name is missing before `%s`.", text.charAt(position));
             }
             position += name.length();
             return name;
@@ -240,7 +243,10 @@ public final class ConfReader {
             }
             if ((separators + "\r\n").indexOf(peek()) < 0) {
                 throw syntaxError(
-                        position, "a value ends before `%s`, and neither a comma nor a new line follows it.", peek());
+                        position,
+                        SyntaxProblem.MISSING_SEPARATOR,
+                        "a value ends before `%s`, and neither a comma nor a new line follows it.",
+                        peek());
             }
             position++;
         }
@@ -255,13 +261,13 @@ public final class ConfReader {
                 position += name.length();
             }
             if (name.isEmpty()) {
-                throw syntaxError(start, "`include` names no file.");
+                throw syntaxError(start, SyntaxProblem.INCLUDE_WITHOUT_FILE, "`include` names no file.");
             }
             int slash = file.lastIndexOf('/');
             String path = (slash < 0 ? "" : file.substring(0, slash + 1)) + name.replaceFirst("^(\\./)+", "");
             if (!parsedIncludes.containsKey(path)) {
                 if (fileStack.contains(path) || fileStack.size() > MAX_DEPTH) {
-                    throw syntaxError(start, "the file `%s` includes itself.", name);
+                    throw syntaxError(start, SyntaxProblem.INCLUDE_CYCLE, "the file `%s` includes itself.", name);
                 }
                 String content = includes.text(path);
                 if (content == null) {
@@ -288,7 +294,8 @@ public final class ConfReader {
             int start = position;
             Object value = readValueByFirstCharacter(start);
             if (value instanceof String read && read.indexOf('\uFFFD') >= 0) {
-                throw syntaxError(start, "this value is not UTF-8 text. Save the file as UTF-8.");
+                throw syntaxError(
+                        start, SyntaxProblem.NOT_UTF8, "this value is not UTF-8 text. Save the file as UTF-8.");
             }
             return value;
         }
@@ -311,7 +318,7 @@ public final class ConfReader {
                 default -> {
                     String word = peekWord(position);
                     if (word.isEmpty()) {
-                        throw syntaxError(start, "a value is missing here.");
+                        throw syntaxError(start, SyntaxProblem.MISSING_VALUE, "a value is missing here.");
                     }
                     yield word.indexOf('\\') < 0 ? interpretWord(skipUnquoted(word), start) : readUnquotedWithEscapes();
                 }
@@ -336,11 +343,12 @@ public final class ConfReader {
                             && list.get(list.size() - 1).toString().matches("\\d+]");
                     throw syntaxError(
                             start,
+                            endsWithBracket ? SyntaxProblem.BRACKET_AFTER_NUMBER : SyntaxProblem.UNCLOSED_LIST,
                             "the list that begins here has no end.%s",
                             endsWithBracket ? BRACKET_AFTER_NUMBER_HINT : "");
                 }
                 if (peek() == ',') {
-                    throw syntaxError(position, "a value is missing before `,`.");
+                    throw syntaxError(position, SyntaxProblem.MISSING_VALUE, "a value is missing before `,`.");
                 }
                 list.add(readValue());
                 readSeparator("]", ",");
@@ -365,7 +373,10 @@ public final class ConfReader {
             }
             Matcher size = SIZE.matcher(text).region(start, text.length());
             if (!size.lookingAt() || ".-".indexOf(text.charAt(size.end())) >= 0) {
-                throw syntaxError(start, "what begins here is neither a number nor a date. Write a text in quotes.");
+                throw syntaxError(
+                        start,
+                        SyntaxProblem.MALFORMED_NUMBER,
+                        "what begins here is neither a number nor a date. Write a text in quotes.");
             }
             int rest = size.end() + (size.group(1) == null ? 1 : 0);
             String word = text.substring(start, rest) + peekWord(rest);
@@ -393,7 +404,7 @@ public final class ConfReader {
             }
             String value = environment.apply(name);
             if (variableStack.contains(name)) {
-                throw syntaxError(start, "the variable `%s` refers to itself.", name);
+                throw syntaxError(start, SyntaxProblem.VARIABLE_CYCLE, "the variable `%s` refers to itself.", name);
             }
             if (value != null && !value.isBlank()) {
                 variableStack.push(name);
@@ -402,12 +413,7 @@ public final class ConfReader {
                             new Parser("$" + name, "value=" + value).parse().get("value");
                     return read == null ? "" : read;
                 } catch (ConfException e) {
-                    unreadableVariables.putIfAbsent(
-                            name, Messages.format("""
-                            %s: nats-server cannot read the value of the environment variable `%s`: without quotes, it
-                            takes blanks, commas, brackets and `$` in it for a part of the configuration. Put quotes into
-                            the value, as in %s='"..."', with a backslash before each `"` and `\\` inside.
-                            """, locationAt(start), name, Messages.sanitize(name)));
+                    unreadableVariables.putIfAbsent(name, new UnreadableVariable(name, locationAt(start)));
                 } finally {
                     variableStack.pop();
                 }
@@ -448,7 +454,8 @@ public final class ConfReader {
             int end = text.indexOf(closing, position + 1);
             if (end < 0) {
                 String expected = closing.length() == 1 ? "closing `" + closing + "`" : "`)` on a line of its own";
-                throw syntaxError(position, "the text that begins here has no %s.", expected);
+                throw syntaxError(
+                        position, SyntaxProblem.UNCLOSED_TEXT, "the text that begins here has no %s.", expected);
             }
             String inside = text.substring(position + 1, end);
             position = end + closing.length();
@@ -459,7 +466,7 @@ public final class ConfReader {
             position++;
             String value = readEscapedUntil("\"");
             if (position++ == text.length()) {
-                throw syntaxError(start, "the text that begins here has no closing `\"`.");
+                throw syntaxError(start, SyntaxProblem.UNCLOSED_TEXT, "the text that begins here has no closing `\"`.");
             }
             return value;
         }
@@ -484,7 +491,11 @@ public final class ConfReader {
             }
             String digits = text.substring(position, Math.min(position + 2, text.length()));
             if (character != 'x' || !digits.matches("[0-9A-Fa-f]{2}")) {
-                throw syntaxError(position - 1, "nats-server knows no escape `%s`.", "\\" + character);
+                throw syntaxError(
+                        position - 1,
+                        SyntaxProblem.UNKNOWN_ESCAPE,
+                        "nats-server knows no escape `%s`.",
+                        "\\" + character);
             }
             position += 2;
             return (char) Integer.parseInt(digits, 16);
@@ -547,8 +558,10 @@ public final class ConfReader {
         }
 
         @FormatMethod
-        private ConfException syntaxError(int offset, @FormatString String reason, Object... values) {
-            return new ConfException(file, line(Math.min(offset, text.length())), Messages.format(reason, values));
+        private ConfException syntaxError(
+                int offset, SyntaxProblem problem, @FormatString String template, Object... values) {
+            return new ConfException(
+                    file, line(Math.min(offset, text.length())), problem, Messages.format(template, values));
         }
     }
 }

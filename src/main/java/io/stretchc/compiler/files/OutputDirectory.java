@@ -1,5 +1,6 @@
 package io.stretchc.compiler.files;
 
+import io.stretchc.compiler.files.OutputException.Obstacle;
 import io.stretchc.language.diag.Code;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.AtomicFile;
@@ -212,7 +213,7 @@ public record OutputDirectory(Path root, String topology) {
         Path file = root.resolve(Manifest.FILE_NAME);
         Manifest manifest = Manifest.parse(text)
                 .orElseThrow(() -> new OutputException(
-                        Code.FS101,
+                        Obstacle.DAMAGED_MANIFEST,
                         Messages.format("The manifest %s is damaged.", file),
                         "Restore it, or remove it; without it, no file of a former compile is removed."));
         if (!manifest.topology().equals(topology)) {
@@ -249,8 +250,11 @@ public record OutputDirectory(Path root, String topology) {
             if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 return null;
             }
+            if (Files.isDirectory(file)) {
+                throw unusable(Obstacle.DIRECTORY_IN_PLACE_OF_FILE, file + " is a directory");
+            }
             if (!Files.isRegularFile(file)) {
-                throw new IOException(file + (Files.isDirectory(file) ? " is a directory" : " is a pipe or a device"));
+                throw unusable(Obstacle.SPECIAL_FILE, file + " is a pipe or a device");
             }
             if (Files.size(file) > MAX_FILE_BYTES) {
                 return ""; // It is larger than any compiled file.
@@ -276,7 +280,7 @@ public record OutputDirectory(Path root, String topology) {
             nearest = nearest.getParent();
         }
         if (nearest != null && !Files.isDirectory(nearest)) {
-            throw toOutputException(new IOException(nearest + " is not a directory"));
+            throw notADirectory(nearest.toString());
         }
     }
 
@@ -286,33 +290,39 @@ public record OutputDirectory(Path root, String topology) {
         while (directory != null && directory.startsWith(root)) {
             if (Files.isSymbolicLink(directory)) {
                 throw new OutputException(
-                        Code.FS101,
+                        Obstacle.SYMBOLIC_LINK,
                         Messages.format(
                                 "The output directory %s is a symbolic link; stretchc never writes through one.",
                                 directory),
                         "Replace it by a directory, or name its target with `--out`.");
             }
             if (Files.exists(directory) && !Files.isDirectory(directory)) {
-                throw toOutputException(new IOException(directory + " is not a directory"));
+                throw notADirectory(directory.toString());
             }
             directory = directory.getParent();
         }
     }
 
     private OutputException toOutputException(IOException failure) {
-        return new OutputException(
-                Code.FS101,
-                Messages.format("The output directory %s cannot be used: %s.", root, describe(failure)),
-                "Check that it is a directory with write permission, or name another one with `--out`.");
-    }
-
-    private static String describe(IOException failure) {
         if (failure instanceof AccessDeniedException denied) {
-            return "permission for " + denied.getFile() + " is denied";
+            return unusable(Obstacle.ACCESS_DENIED, "permission for " + denied.getFile() + " is denied");
         }
         if (failure instanceof FileAlreadyExistsException exists) {
-            return exists.getFile() + " is not a directory";
+            return notADirectory(String.valueOf(exists.getFile()));
         }
-        return Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
+        return unusable(
+                Obstacle.IO_ERROR,
+                Objects.toString(failure.getMessage(), failure.getClass().getSimpleName()));
+    }
+
+    private OutputException notADirectory(String path) {
+        return unusable(Obstacle.NOT_A_DIRECTORY, path + " is not a directory");
+    }
+
+    private OutputException unusable(Obstacle obstacle, String cause) {
+        return new OutputException(
+                obstacle,
+                Messages.format("The output directory %s cannot be used: %s.", root, cause),
+                "Check that it is a directory with write permission, or name another one with `--out`.");
     }
 }

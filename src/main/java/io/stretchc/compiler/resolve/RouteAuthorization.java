@@ -40,12 +40,21 @@ public final class RouteAuthorization {
 
     /** Describes the manual step on the hosts when the routes change; empty if no variable holds them. */
     public static Optional<String> describeRouteChange(ClusterModel cluster) {
+        return findRoutesVariable(cluster).map(RouteAuthorization::describeVariableUpdate);
+    }
+
+    /** Describes how to give the new routes to the variable that holds them. */
+    public static String describeVariableUpdate(String variable) {
+        return Messages.format("""
+                The addresses of the routes change. Servers read them from the variable `%s`, which only the hosts have:
+                first give it the new list, which stands in each compiled configuration, with the login.""", variable);
+    }
+
+    /** Returns the environment variable from which servers of a cluster read their routes; empty if there is none. */
+    public static Optional<String> findRoutesVariable(ClusterModel cluster) {
         return cluster.servers().stream()
                 .flatMap(s -> Stream.ofNullable(routesVariable(s)))
-                .findFirst()
-                .map(v -> Messages.format("""
-                        The addresses of the routes change. Servers read them from the variable `%s`, which only the hosts have:
-                        first give it the new list, which stands in each compiled configuration, with the login.""", v));
+                .findFirst();
     }
 
     /**

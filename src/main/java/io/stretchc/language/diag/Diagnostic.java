@@ -3,6 +3,7 @@ package io.stretchc.language.diag;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.platform.text.Messages;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +17,18 @@ import org.jspecify.annotations.Nullable;
 public record Diagnostic(
         Code code, Severity severity, String file, Span span, String message, String fix, List<Related> related)
         implements Comparable<Diagnostic> {
+    private static final String SEPARATOR = "\n\n";
     private static final Comparator<Diagnostic> ORDER = Comparator.comparing(Diagnostic::file)
             .thenComparing(Diagnostic::span)
             .thenComparing(Diagnostic::code)
             .thenComparing(Diagnostic::message)
             .thenComparing(Diagnostic::fix);
+
     /**
      * Creates a diagnostic with the severity of its code.
      *
-     * @param text a template for {@link Messages#format}: the message, an empty line, and the fix
+     * @param text a template for {@link Messages#format}: the message, an empty line, and the fix. An empty line in a
+     *     value separates nothing
      */
     @FormatMethod
     public static Diagnostic of(
@@ -34,8 +38,21 @@ public record Diagnostic(
             List<Related> related,
             @FormatString String text,
             @Nullable Object... values) {
-        String[] parts = Messages.format(text, values).split("\n\n", 2);
-        return new Diagnostic(code, code.severity(), file, span, parts[0], parts[1], related);
+        int separator = text.indexOf(SEPARATOR);
+        if (separator < 0) {
+            throw new IllegalArgumentException("the template of " + code + " has no empty line before the fix");
+        }
+        String message = formatPrefix(text.substring(0, separator), values);
+        // The fix is formatted with the message, whose last value may select a singular or plural form in it.
+        String fix = Messages.format(text, values).substring(message.length() + SEPARATOR.length());
+        return new Diagnostic(code, code.severity(), file, span, message, fix, related);
+    }
+
+    /** Formats the start of a template with as many of the values as it has placeholders. */
+    @SuppressWarnings("FormatStringAnnotation") // the whole template was checked at the call of `of`
+    private static String formatPrefix(String prefix, @Nullable Object[] values) {
+        int placeholders = prefix.split("%s", -1).length - 1;
+        return Messages.format(prefix, Arrays.copyOf(values, placeholders));
     }
 
     /** Another location that is part of the diagnostic, such as the first of two equal names. */

@@ -94,7 +94,7 @@ public record SchemaCheck(TopologySchema schema) {
         }
         String name = at.parent() == null ? "" : Messages.quote(formatPath(at));
         var wording = new SchemaWording(violation, name);
-        diagnostics.add(wording.code(), at, "%s", wording.text());
+        diagnostics.add(wording.code(), at, "%s\n\n%s", wording.message(), wording.fix());
     }
 
     /** Returns whether a key on this path usually holds a secret, which a message must not repeat. */

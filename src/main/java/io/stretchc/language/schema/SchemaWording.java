@@ -8,6 +8,7 @@ import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the code, message and fix for one schema violation.
@@ -27,37 +28,45 @@ record SchemaWording(SchemaViolation violation, String name) {
         };
     }
 
-    /** Returns the message, an empty line, and the fix. */
-    String text() {
+    /** Returns what is wrong. */
+    String message() {
         JsonNode value = violation.value();
         String rule = violation.keywordValue().asText();
         String quotedValue = Messages.quote(value.isTextual() ? value.asText() : value.toString());
-        String notAllowed = "The value " + quotedValue + " is not allowed for " + name + ".\n\n";
-        String tooFew = describeEntryCount() + ", where at least " + rule + " is expected.\n\n";
-        String tooMany = describeEntryCount() + ", where at most " + rule + " is expected.\n\n";
         return switch (violation.keyword()) {
             case "required" ->
                 "The key " + Messages.quote(violation.property()) + " is missing in "
-                        + (name.isEmpty() ? "the file" : name)
-                        + ".\n\nAdd `" + violation.property() + ":`"
-                        + exampleClause(violation.schema().path("properties").path(violation.property())) + ".";
+                        + (name.isEmpty() ? "the file" : name) + ".";
             case "type" ->
                 (name.isEmpty() ? "The file" : "The value of " + name) + " is " + describeActualType() + ", where "
-                        + describeExpectedType(violation.keywordValue()) + " is expected.\n\n" + suggestType();
-            case "enum", "const" -> notAllowed + suggestChoice();
-            case "minItems" -> tooFew + "Add an entry.";
-            case "maxItems" -> tooMany + "Remove the surplus entries.";
-            case "minProperties" -> tooFew + "Give one of " + Messages.quoteAll(violation.knownKeys()) + ".";
-            case "maxProperties" -> tooMany + "Give one of " + Messages.quoteAll(violation.knownKeys()) + ".";
-            case "minimum" -> notAllowed + "Give at least " + rule + ".";
-            case "maximum" -> notAllowed + "Give at most " + rule + ".";
-            case "minLength" ->
-                "The value of " + name + " is empty.\n\nEnter a text" + exampleClause(violation.schema()) + ".";
+                        + describeExpectedType(violation.keywordValue()) + " is expected.";
+            case "minItems", "minProperties" -> describeEntryCount() + ", where at least " + rule + " is expected.";
+            case "maxItems", "maxProperties" -> describeEntryCount() + ", where at most " + rule + " is expected.";
+            case "minLength" -> "The value of " + name + " is empty.";
+            case "not" -> "The key " + name + " does not go with the others there.";
+            default -> "The value " + quotedValue + " is not allowed for " + name + ".";
+        };
+    }
+
+    /** Returns what the user should do. */
+    String fix() {
+        String rule = violation.keywordValue().asText();
+        return switch (violation.keyword()) {
+            case "required" ->
+                "Add `" + violation.property() + ":`"
+                        + exampleClause(violation.schema().path("properties").path(violation.property())) + ".";
+            case "type" -> suggestType();
+            case "enum", "const" -> suggestChoice();
+            case "minItems" -> "Add an entry.";
+            case "maxItems" -> "Remove the surplus entries.";
+            case "minProperties", "maxProperties" -> "Give one of " + Messages.quoteAll(violation.knownKeys()) + ".";
+            case "minimum" -> "Give at least " + rule + ".";
+            case "maximum" -> "Give at most " + rule + ".";
+            case "minLength" -> "Enter a text" + exampleClause(violation.schema()) + ".";
             case "not" ->
-                "The key " + name + " does not go with the others there.\n\n"
-                        + "Remove it. Clients make the stream of a bucket without it; `history` and `ttl` are for buckets.";
-            case "maxLength" -> notAllowed + "Shorten the text to at most " + rule + " characters.";
-            default -> notAllowed + suggestForm();
+                "Remove it. Clients make the stream of a bucket without it; `history` and `ttl` are for buckets.";
+            case "maxLength" -> "Shorten the text to at most " + rule + " characters.";
+            default -> suggestForm();
         };
     }
 
@@ -127,17 +136,24 @@ record SchemaWording(SchemaViolation violation, String name) {
         };
     }
 
-    static String describeExpectedType(JsonNode types) {
-        if (types.isArray()) {
-            return types.valueStream().map(SchemaWording::describeExpectedType).collect(Collectors.joining(" or "));
-        }
-        return switch (types.asText()) {
-            case "array" -> "a list";
-            case "object" -> "a mapping";
-            case "boolean" -> "a boolean";
-            case "integer" -> "a whole number";
-            case "number" -> "a number";
-            default -> "a text";
+    private static String describeExpectedType(JsonNode types) {
+        return typeNames(types).stream().map(type -> "a " + type).collect(Collectors.joining(" or "));
+    }
+
+    /** Returns the names that users read for one type of the schema, or for a list of types. */
+    static List<String> typeNames(JsonNode types) {
+        Stream<JsonNode> all = types.isArray() ? types.valueStream() : Stream.of(types);
+        return all.map(type -> typeName(type.asText())).toList();
+    }
+
+    static String typeName(String schemaType) {
+        return switch (schemaType) {
+            case "array" -> "list";
+            case "object" -> "mapping";
+            case "boolean" -> "boolean";
+            case "integer" -> "whole number";
+            case "number" -> "number";
+            default -> "text";
         };
     }
 }

@@ -42,9 +42,8 @@ public record TopologyKey(TopologySchema schema, String name, JsonNode node, boo
                 .map(p -> p.path("type"))
                 .filter(t -> !t.isMissingNode())
                 .findFirst()
-                .map(SchemaWording::describeExpectedType)
-                .orElse("a mapping")
-                .replaceAll("\\b(a|an) ", "");
+                .map(t -> String.join(" or ", SchemaWording.typeNames(t)))
+                .orElse(SchemaWording.typeName("object"));
         JsonNode entries = schema.items(value);
         return entries.isMissingNode() ? types : "list, each entry a " + describeType(entries);
     }

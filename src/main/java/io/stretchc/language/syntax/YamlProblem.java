@@ -27,71 +27,100 @@ final class YamlProblem {
 
     /** The first wording whose pattern matches is used. */
     private static final List<Wording> WORDINGS = List.of(
-            new Wording("another document", Anchor.PROBLEM, "", """
-                    The file contains more than one document.
-
-                    Keep one document; remove the `---` before the others."""),
-            new Wording("mapping values are not allowed", Anchor.PROBLEM, "", """
-                    A colon appears where no key can be.
-
+            new Wording(
+                    "another document",
+                    Anchor.PROBLEM,
+                    "",
+                    "The file contains more than one document.",
+                    "Keep one document; remove the `---` before the others."),
+            new Wording(
+                    "mapping values are not allowed", Anchor.PROBLEM, "", "A colon appears where no key can be.", """
                     Quote a value that contains a colon followed by a space; otherwise check the indentation, and that
                     the key before it has its colon."""),
-            new Wording("expected <block end>, but found '<scalar>'", Anchor.PROBLEM, "", """
-                    Text follows a value that has already ended.
-
-                    Quote the whole value; inside single quotes, write a quote as `''`."""),
-            new Wording("expected <block end>", Anchor.PROBLEM, "the mapping or list before it starts here", """
-                    The indentation matches none of the lines above.
-
-                    Start all keys of a mapping, and all dashes of a list, in the same column."""),
-            new Wording("unexpected end of stream", Anchor.CONTEXT_START, "", """
-                    The quoted text that starts here does not end.
-
-                    Add the closing quote."""),
-            new Wording("^could not find expected ':'", Anchor.CONTEXT_START, "", """
-                    A key has no colon.
-
-                    Write `key: value`, with a space after the colon."""),
-            new Wording("^expected the node content.*<stream end>", Anchor.PROBLEM, "", """
-                    The file ends inside brackets.
-
-                    Close the bracket that was opened before."""),
-            new Wording("^expected the node content", Anchor.PROBLEM, "", """
-                    No value can start here.
-
-                    Look for a bracket that is not closed, or put the value in quotes."""),
-            new Wording("<stream end>", Anchor.CONTEXT_START, "", """
-                    The bracket opened here is not closed.
-
-                    Add the closing bracket."""),
-            new Wording("^expected ',' or ", Anchor.PROBLEM, "opened here", """
-                    A comma or the closing bracket is missing before this.
-
-                    Separate entries with commas, and close with `}` or `]`."""),
-            new Wording("^found character '`' that cannot start any token", Anchor.PROBLEM, "", """
-                    A value cannot start with a backtick.
-
-                    Remove the lines with three backticks, which belong to Markdown, or put the value in quotes."""),
-            new Wording("^found character '[^']*TAB.*' that cannot start any token", Anchor.PROBLEM, "", """
-                    A tab is used where YAML allows only spaces.
-
-                    Indent with spaces."""),
-            new Wording("^found character '(.*?)' that cannot start any token", Anchor.PROBLEM, "", """
-                    A value cannot start with `{}`.
-
-                    Put the value in quotes."""),
-            new Wording("^found unknown escape character (.)", Anchor.PROBLEM, "", """
-                    The escape `\\{}` has no meaning in double quotes.
-
-                    Write `\\\\` for a backslash, or use single quotes, which have no escapes."""),
-            new Wording("^found undefined alias (\\S+)$", Anchor.PROBLEM, "", """
-                    The alias `*{}` has no anchor.
-
-                    Define `&{}` before it, or quote a value that starts with `*`."""),
-            new Wording("(?s)^(.*)$", Anchor.PROBLEM, "", """
-                    The YAML cannot be read: {}.
-
-                    Check the indentation and the quotes around this place."""));
+            new Wording(
+                    "expected <block end>, but found '<scalar>'",
+                    Anchor.PROBLEM,
+                    "",
+                    "Text follows a value that has already ended.",
+                    "Quote the whole value; inside single quotes, write a quote as `''`."),
+            new Wording(
+                    "expected <block end>",
+                    Anchor.PROBLEM,
+                    "the mapping or list before it starts here",
+                    "The indentation matches none of the lines above.",
+                    "Start all keys of a mapping, and all dashes of a list, in the same column."),
+            new Wording(
+                    "unexpected end of stream",
+                    Anchor.CONTEXT_START,
+                    "",
+                    "The quoted text that starts here does not end.",
+                    "Add the closing quote."),
+            new Wording(
+                    "^could not find expected ':'",
+                    Anchor.CONTEXT_START,
+                    "",
+                    "A key has no colon.",
+                    "Write `key: value`, with a space after the colon."),
+            new Wording(
+                    "^expected the node content.*<stream end>",
+                    Anchor.PROBLEM,
+                    "",
+                    "The file ends inside brackets.",
+                    "Close the bracket that was opened before."),
+            new Wording(
+                    "^expected the node content",
+                    Anchor.PROBLEM,
+                    "",
+                    "No value can start here.",
+                    "Look for a bracket that is not closed, or put the value in quotes."),
+            new Wording(
+                    "<stream end>",
+                    Anchor.CONTEXT_START,
+                    "",
+                    "The bracket opened here is not closed.",
+                    "Add the closing bracket."),
+            new Wording(
+                    "^expected ',' or ",
+                    Anchor.PROBLEM,
+                    "opened here",
+                    "A comma or the closing bracket is missing before this.",
+                    "Separate entries with commas, and close with `}` or `]`."),
+            new Wording(
+                    "^found character '`' that cannot start any token",
+                    Anchor.PROBLEM,
+                    "",
+                    "A value cannot start with a backtick.",
+                    "Remove the lines with three backticks, which belong to Markdown, or put the value in quotes."),
+            new Wording(
+                    "^found character '[^']*TAB.*' that cannot start any token",
+                    Anchor.PROBLEM,
+                    "",
+                    "A tab is used where YAML allows only spaces.",
+                    "Indent with spaces."),
+            new Wording(
+                    "^found character '(.*?)' that cannot start any token",
+                    Anchor.PROBLEM,
+                    "",
+                    "A value cannot start with `{}`.",
+                    "Put the value in quotes."),
+            new Wording(
+                    "^found unknown escape character (.)",
+                    Anchor.PROBLEM,
+                    "",
+                    "The escape `\\{}` has no meaning in double quotes.",
+                    "Write `\\\\` for a backslash, or use single quotes, which have no escapes."),
+            new Wording(
+                    "^found undefined alias (\\S+)$",
+                    Anchor.PROBLEM,
+                    "",
+                    "The alias `*{}` has no anchor.",
+                    "Define `&{}` before it, or quote a value that starts with `*`."),
+            new Wording(
+                    "(?s)^(.*)$",
+                    Anchor.PROBLEM,
+                    "",
+                    "The YAML cannot be read: {}.",
+                    "Check the indentation and the quotes around this place."));
 
     /** Which of SnakeYAML's two positions a diagnostic points at. */
     private enum Anchor {
@@ -104,11 +133,10 @@ final class YamlProblem {
     /**
      * The replacement for one message of SnakeYAML.
      *
-     * @param pattern a regular expression for the library's message; its group replaces the braces in {@code text}
+     * @param pattern a regular expression for the library's message; its group replaces the braces in the message and the fix
      * @param contextNote a note to attach to the start of the enclosing construct; empty for none
-     * @param text the message, an empty line, and the fix
      */
-    private record Wording(String pattern, Anchor anchor, String contextNote, String text) {}
+    private record Wording(String pattern, Anchor anchor, String contextNote, String message, String fix) {}
 
     private YamlProblem() {}
 
@@ -162,8 +190,9 @@ final class YamlProblem {
                 Span span = wording.anchor == Anchor.CONTEXT_START && contextStart != null
                         ? contextStart
                         : characterAt(error.getProblemMark());
-                String text = Messages.joinLines(wording.text).replace("{}", value);
-                return Diagnostic.of(Code.YM101, file, span, related, "%s", text);
+                String message = wording.message.replace("{}", value);
+                String fix = Messages.joinLines(wording.fix).replace("{}", value);
+                return Diagnostic.of(Code.YM101, file, span, related, "%s\n\n%s", message, fix);
             }
         }
         throw new IllegalStateException("the last wording fits every problem");

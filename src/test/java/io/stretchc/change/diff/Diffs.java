@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.release.ReloadTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Comparisons of topologies for tests. */
@@ -30,5 +31,13 @@ public final class Diffs {
     static TopologyComparison comparison() {
         return new TopologyComparison(
                 new ConfigCompiler(Topologies.templates()), RELOADS, SiteLossTables::ofDeclared, variable -> null);
+    }
+
+    /** Returns the causes of the warnings of one kind. */
+    static List<WarningCause> causes(TopologyDiff diff, Warning.Kind kind) {
+        return diff.warnings().stream()
+                .filter(w -> w.kind() == kind)
+                .map(Warning::cause)
+                .toList();
     }
 }

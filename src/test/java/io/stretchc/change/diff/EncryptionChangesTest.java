@@ -6,6 +6,7 @@ import io.stretchc.Topologies;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +28,13 @@ class EncryptionChangesTest {
             EK: { env: A }  | key: { env: B }, prev_key: { env: C }
             """)
     void losingTheKeyIsRefused(String before, String after) {
-        assertThat(obstacles(before, after)).singleElement().asString().contains("could no longer read", "prev_key");
+        var lost = new Warning(new WarningCause.EncryptionKeyLost(
+                List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3"))));
+
+        assertThat(obstacles(before, after)).containsExactly(lost.text());
         assertThat(Diffs.of(TOPOLOGY.formatted(before), TOPOLOGY.formatted(after), null)
                         .warnings())
-                .anyMatch(w -> w.kind() == Warning.Kind.STREAMS);
+                .contains(lost);
     }
 
     @ParameterizedTest
@@ -55,10 +59,9 @@ class EncryptionChangesTest {
                 Diffs.comparison().survival(),
                 name -> "b");
 
-        assertThat(TopologyComparison.findRolloutObstacles(comparison.servers(world.snapshot(), topology)))
-                .singleElement()
-                .asString()
-                .contains("`a1` may be unable to read its store", "--from");
+        assertThat(TopologyComparison.rolloutWarnings(comparison.servers(world.snapshot(), topology)))
+                .extracting(Warning::cause)
+                .containsExactly(new WarningCause.EncryptionKeyUnverified(List.of(new ServerName("a1"))));
     }
 
     private static List<String> obstacles(String before, String after) {

@@ -39,41 +39,34 @@ final class StreamsAtRiskTest {
     private static final String GATEWAY =
             TOPOLOGY + "gateway: { clusters: [{ name: B, hosts: [\"10.1.0.1:7222\"] }] }\n";
 
-    private static List<String> streamWarnings(String before, String after) {
-        return Diffs.of(before, after, null).warnings().stream()
-                .filter(w -> w.kind() == Warning.Kind.STREAMS)
-                .map(Warning::text)
-                .toList();
+    private static List<WarningCause> streamWarnings(String before, String after) {
+        return Diffs.causes(Diffs.of(before, after, null), Warning.Kind.STREAMS);
+    }
+
+    private static WarningCause risk(DestructiveChange change, String... affected) {
+        return new WarningCause.StreamsEndangered(new StreamsAtRisk(change, List.of(affected)));
     }
 
     @Test
     void everyDestructiveChangeGetsAWarning() {
-        assertThat(streamWarnings(TOPOLOGY, GATEWAY)).singleElement().asString().contains("gateways", "`n1`", "backup");
-        assertThat(streamWarnings(ALONE, TOPOLOGY))
-                .singleElement()
-                .asString()
-                .contains("`n1` ran alone", "restore-stream");
+        assertThat(streamWarnings(TOPOLOGY, GATEWAY))
+                .containsExactly(risk(DestructiveChange.GATEWAY, "n1", "n2", "n3"));
+        assertThat(streamWarnings(ALONE, TOPOLOGY)).containsExactly(risk(DestructiveChange.INTO_A_CLUSTER, "n1"));
         assertThat(streamWarnings(
                         TOPOLOGY, TOPOLOGY.replace("name: APP", "name: SHOP").replace("account: APP", "account: SHOP")))
-                .singleElement()
-                .asString()
-                .contains("streams of `APP`");
-        assertThat(streamWarnings(TOPOLOGY, ALONE)).singleElement().asString().contains("`n1` belonged to a cluster");
+                .containsExactly(risk(DestructiveChange.ACCOUNT, "APP"));
+        assertThat(streamWarnings(TOPOLOGY, ALONE)).containsExactly(risk(DestructiveChange.OUT_OF_A_CLUSTER, "n1"));
         assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("store_dir: /data", "store_dir: /disk")))
-                .singleElement()
-                .asString()
-                .contains("empty");
+                .containsExactly(risk(DestructiveChange.STORE_DIR, "n1", "n2", "n3"));
         assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("host: 10.0.0.3", "host: 10.0.0.3, jetstream: false")))
-                .singleElement()
-                .asString()
-                .contains("switched off on `n3`");
+                .containsExactly(risk(DestructiveChange.JETSTREAM, "n3"));
     }
 
     @Test
     void addingTheFirstAccountWarnsOfTheStreamsOfTheGlobalAccount() {
         String before = TOPOLOGY.replaceAll("(?m)^ *- \\{ name: APP.*\n", "").replace("account: APP", "account: $G");
 
-        assertThat(streamWarnings(before, TOPOLOGY)).singleElement().asString().contains("streams of `$G`");
+        assertThat(streamWarnings(before, TOPOLOGY)).containsExactly(risk(DestructiveChange.ACCOUNT, "$G"));
     }
 
     @Test
@@ -119,8 +112,7 @@ final class StreamsAtRiskTest {
         world.server("n2").memory = 2_000_000;
 
         assertThat(StreamsAtRisk.of(world.snapshot(), lower, changes))
-                .singleElement()
-                .satisfies(r -> assertThat(r.sentence()).startsWith("`n2` store more"));
+                .containsExactly(new StreamsAtRisk(DestructiveChange.LIMIT, List.of("n2")));
     }
 
     @Test

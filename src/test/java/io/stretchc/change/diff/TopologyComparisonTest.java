@@ -22,6 +22,7 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
+import io.stretchc.language.diag.Code;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.render.DiffBaseline;
@@ -58,7 +59,8 @@ class TopologyComparisonTest {
         TopologyDiff diff = diff("name: STRETCH", "name: OTHER", null);
 
         assertThat(diff.servers()).extracting(ServerChange::effect).containsOnly(ServerChange.Effect.IMPOSSIBLE);
-        assertThat(diff.warnings()).extracting(Warning::kind).contains(Warning.Kind.CLUSTER_NAME);
+        assertThat(Diffs.causes(diff, Warning.Kind.CLUSTER_NAME))
+                .containsExactly(new WarningCause.ClusterRenamed("STRETCH", "OTHER"));
     }
 
     @Test
@@ -66,33 +68,31 @@ class TopologyComparisonTest {
         String credentials = "defaults:\n  extra: { cluster: { authorization: { user: a, password: { env: P } } } }";
         String tls = "tls: { cluster: { cert_file: a.crt, key_file: a.key, ca_file: ca.crt } }\nsites:";
 
-        assertThat(countRouteWarnings("defaults:", credentials, "user: a", "user: b"))
-                .isEqualTo(1);
-        assertThat(countRouteWarnings(
+        assertThat(routeWarnings("defaults:", credentials, "user: a", "user: b"))
+                .containsExactly(new WarningCause.RouteCredentialsChanged());
+        assertThat(routeWarnings(
                         "sites:", tls, "a.crt, key_file: a.key, ca_file: ca.crt", "b.crt, key_file: b.key, ca_file: b"))
-                .isEqualTo(1);
-        assertThat(countRouteWarnings(
+                .containsExactly(new WarningCause.RouteCertificatesChanged());
+        assertThat(routeWarnings(
                         "sites:",
                         "sites:",
                         "defaults:",
                         "  unique_tag: \"rack:\"\n" + tls.replace("sites", "defaults")))
-                .isEqualTo(1);
+                .containsExactly(new WarningCause.RouteTlsSwitched());
 
-        assertThat(countRouteWarnings("defaults:", "defaults:", "defaults:", credentials))
-                .isZero();
-        assertThat(countRouteWarnings("sites:", tls, "ca_file: ca.crt", "ca_file: both.crt"))
-                .isZero();
-        assertThat(countRouteWarnings("sites:", tls, "a.crt, key_file: a.key", "b.crt, key_file: b.key"))
-                .isZero();
-        assertThat(countRouteWarnings("sites:", "sites:", "sites:", tls)).isZero();
+        assertThat(routeWarnings("defaults:", "defaults:", "defaults:", credentials))
+                .isEmpty();
+        assertThat(routeWarnings("sites:", tls, "ca_file: ca.crt", "ca_file: both.crt"))
+                .isEmpty();
+        assertThat(routeWarnings("sites:", tls, "a.crt, key_file: a.key", "b.crt, key_file: b.key"))
+                .isEmpty();
+        assertThat(routeWarnings("sites:", "sites:", "sites:", tls)).isEmpty();
     }
 
-    /** Counts the route warnings when a text is added to the topology, and a part of the result is then replaced. */
-    private static long countRouteWarnings(String where, String addition, String from, String to) {
+    /** Returns the route warnings when a text is added to the topology, and a part of the result is then replaced. */
+    private static List<WarningCause> routeWarnings(String where, String addition, String from, String to) {
         String before = Topologies.STRETCH.replaceFirst("(?m)^" + where, Matcher.quoteReplacement(addition));
-        return Diffs.of(before, before.replace(from, to), null).warnings().stream()
-                .filter(w -> w.kind() == Warning.Kind.ROUTES)
-                .count();
+        return Diffs.causes(Diffs.of(before, before.replace(from, to), null), Warning.Kind.ROUTES);
     }
 
     /** A server closes the routes that its new list no longer has, even to servers that run. */
@@ -101,8 +101,8 @@ class TopologyComparisonTest {
         String fewer = Topologies.STRETCH.replaceFirst(" *- \\{ name: us_3,.*\n", "");
         String also = fewer.replaceFirst("(?m)^defaults:", "defaults:\n  extra: { debug: true }");
 
-        assertThat(membershipWarnings(fewer)).containsExactly("A server that reads its new list of routes");
-        assertThat(membershipWarnings(also)).containsExactly("Servers read a new list of routes together");
+        assertThat(membershipWarnings(fewer)).containsExactly(new WarningCause.RoutesDropped());
+        assertThat(membershipWarnings(also)).containsExactly(new WarningCause.RoutesDroppedWithOtherSettings());
     }
 
     /** Routes with credentials are in a variable. A server can reload one from a file, but not from the environment. */
@@ -118,10 +118,9 @@ class TopologyComparisonTest {
             assertThat(diff.servers().get(0).decidingSettings())
                     .extracting(j -> j.change().name() + " " + j.change().after())
                     .isEqualTo(before.equals(included) ? List.of("cluster.routes nats://127.0.0.1:4292") : List.of());
-            assertThat(diff.configurationProblems())
-                    .singleElement()
-                    .asString()
-                    .contains("`P_ROUTES`", "first give it the new list");
+            assertThat(diff.configurationProblems()).singleElement().asString().contains("`P_ROUTES`");
+            assertThat(Diffs.causes(diff, Warning.Kind.FILES))
+                    .containsExactly(new WarningCause.RoutesVariableOutdated("P_ROUTES"));
         }
     }
 
@@ -140,11 +139,8 @@ class TopologyComparisonTest {
         assertThat(Diffs.of(after, before, null).configurationProblems()).isEmpty();
     }
 
-    private static List<String> membershipWarnings(String after) {
-        return Diffs.of(Topologies.STRETCH, after, null).warnings().stream()
-                .filter(w -> w.kind() == Warning.Kind.MEMBERSHIP)
-                .map(w -> w.text().substring(0, 42))
-                .toList();
+    private static List<WarningCause> membershipWarnings(String after) {
+        return Diffs.causes(Diffs.of(Topologies.STRETCH, after, null), Warning.Kind.MEMBERSHIP);
     }
 
     @Test
@@ -167,7 +163,10 @@ class TopologyComparisonTest {
         assertThat(Diffs.of(Topologies.STRETCH, text, null).with(after, before).warnings())
                 .filteredOn(w -> w.kind() == Warning.Kind.FINDING)
                 .singleElement()
-                .satisfies(w -> assertThat(w.text()).startsWith("DU101: "));
+                .extracting(Warning::cause)
+                .isInstanceOfSatisfying(
+                        WarningCause.NewFinding.class,
+                        c -> assertThat(c.finding().code()).isEqualTo(Code.DU101));
     }
 
     @Test
@@ -188,20 +187,29 @@ class TopologyComparisonTest {
     void aLowerLimitOfAStreamIsAWarning() {
         String from = "subjects: [\"foo.>\"]";
 
-        assertThat(diff(from, from + ", max_msgs: 5", null).warnings())
-                .filteredOn(w -> w.kind() == Warning.Kind.LIMITS)
-                .singleElement()
-                .satisfies(w -> assertThat(w.text()).contains("deletes the messages", "/foo`"));
+        assertThat(Diffs.causes(diff(from, from + ", max_msgs: 5", null), Warning.Kind.LIMITS))
+                .containsExactly(new WarningCause.StreamLimitsLowered(List.of("APP/foo")));
     }
 
     @Test
     void changingAnImmutableStreamSettingIsAWarning() {
         String from = "subjects: [\"foo.>\"]";
 
-        assertThat(diff(from, from + ", storage: memory", null).warnings())
-                .filteredOn(w -> w.kind() == Warning.Kind.LIMITS)
-                .singleElement()
-                .satisfies(w -> assertThat(w.text()).contains("does not change `storage`", "/foo`"));
+        assertThat(Diffs.causes(diff(from, from + ", storage: memory", null), Warning.Kind.LIMITS))
+                .containsExactly(new WarningCause.ImmutableStreamSetting(
+                        new ServerVersion(2, 10, 27), "storage", List.of("APP/foo")));
+    }
+
+    @Test
+    void warningsOfClusterSettingsHaveTheOldAndTheNewValue() {
+        assertThat(Diffs.causes(diff("domain: hub", "domain: core", null), Warning.Kind.DOMAIN))
+                .containsExactly(new WarningCause.DomainChanged("hub", "core"));
+        assertThat(Diffs.causes(
+                        diff("  domain: hub", "  domain: hub\n  unique_tag: \"rack:\"", null), Warning.Kind.UNIQUE_TAG))
+                .containsExactly(new WarningCause.UniqueTagChanged("unique:", "rack:"));
+        assertThat(Diffs.causes(diff("2.10.27", "2.12.15", null), Warning.Kind.RELEASE))
+                .containsExactly(
+                        new WarningCause.VersionChanged(new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15)));
     }
 
     @Test
@@ -310,11 +318,11 @@ class TopologyComparisonTest {
             assertThat(diff.servers()).isNotEmpty();
             assertThat(TextDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, Screen.FILE))
                     .contains("`NATS_ADMIN`");
-            assertThat(diff.warnings())
-                    .extracting(Warning::text)
-                    .anyMatch(w -> w.startsWith("STRETCH/accounts.conf:")
-                            && w.contains("cannot read the value of the environment variable `NATS_ADMIN`"))
-                    .noneMatch(w -> w.contains("hunter2"));
+            assertThat(Diffs.causes(diff, Warning.Kind.VARIABLE))
+                    .map(c -> ((WarningCause.VariableUnreadable) c).variable())
+                    .filteredOn(v -> v.name().equals("NATS_ADMIN"))
+                    .anyMatch(v -> v.firstUse().toString().startsWith("STRETCH/accounts.conf:"));
+            assertThat(diff.warnings()).noneMatch(w -> w.text().contains("hunter2"));
         });
     }
 
@@ -461,10 +469,7 @@ class TopologyComparisonTest {
     }
 
     private static boolean isUnmeasured(SettingChange change) {
-        return Diffs.RELOADS
-                .verdict(change.kind(), change.how().word(), null)
-                .basis()
-                .equals("whether a reload is enough is not known");
+        return !Diffs.RELOADS.isMeasured(change.kind(), change.how().word());
     }
 
     private static Map<String, ServerChange.Effect> effects(String from, String to) {

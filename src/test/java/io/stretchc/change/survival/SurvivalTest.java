@@ -168,7 +168,8 @@ class SurvivalTest {
                             .isEqualTo(plannedResult.plan().steps().size());
                 } else if (fullResult instanceof PlanResult.Refused refused) {
                     assertThat(forecast.text())
-                            .endsWith(refused.reasons().get(0).problem());
+                            .isEqualTo(forecast.method())
+                            .contains(refused.reasons().get(0).problem());
                 }
                 planned.add(fullResult instanceof PlanResult.Planned);
             }

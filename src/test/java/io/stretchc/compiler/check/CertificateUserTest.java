@@ -12,8 +12,8 @@ class CertificateUserTest {
     @Test
     void userWithoutPasswordIsReportedUnlessCertificatesAreMapped() {
         assertThat(Findings.of(USER + tls("verify_and_map: true"), Code.AC106)).isEmpty();
-        assertThat(Findings.messages(USER + tls("verify: true"), Code.AC106))
-                .containsExactly("The user `CN=app` has no password, so anybody who gives this name is let in.");
+        assertThat(Findings.valuesOfOnly(USER + tls("verify: true"), Code.AC106))
+                .contains("CN=app");
     }
 
     private static String tls(String how) {

@@ -31,7 +31,7 @@ class ExtraNumberTest {
     void extraNumbersInNestedListsAndBlocksAreChecked() {
         assertThat(Topologies.check(topologyWithExtra("{ a: [1, { b: 1e-3 }] }"), Code.TP109))
                 .singleElement()
-                .satisfies(d -> assertThat(d.fix()).contains("digits"));
+                .satisfies(d -> assertThat(d.message()).contains("1e-3"));
     }
 
     private static String topologyWithExtra(String number) {

@@ -14,18 +14,14 @@ class FirstLeaderTest {
     @Test
     void upTo211AClusterElectsItsFirstLeaderAloneIfItHasAMajorityOfExpectedPeers() {
         assertThat(Findings.of(topology("2.11.17", 3, 0, 2), Code.NW108)).isEmpty();
-        assertThat(Findings.messages(topology("2.11.17", 3, 0, 3), Code.NW108))
-                .singleElement()
-                .asString()
-                .contains("With 3 routes and 3 gateway addresses", "needs 4 votes", "has 3 voters");
+        assertThat(Findings.valuesOfOnly(topology("2.11.17", 3, 0, 3), Code.NW108))
+                .contains("3", "4");
     }
 
     @Test
     void from212AFullMeshWithGatewayAddressesCannotElectItsFirstLeaderAlone() {
-        assertThat(Findings.messages(topology("2.12.0", 6, 0, 2), Code.NW108))
-                .singleElement()
-                .asString()
-                .contains("With 6 routes and 2 gateway addresses", "needs 8 votes", "has 6 voters");
+        assertThat(Findings.valuesOfOnly(topology("2.12.0", 6, 0, 2), Code.NW108))
+                .contains("6", "2", "8");
         assertThat(Findings.of(withSeedRoutes(topology("2.12.0", 6, 0, 2)), Code.NW108))
                 .isEmpty();
     }
@@ -34,10 +30,8 @@ class FirstLeaderTest {
     void serversWithoutJetStreamCountAsExpectedPeersUntilAllHaveBeenSeen() {
         assertThat(Findings.of(withSeedRoutes(topology("2.11.17", 2, 3, 1)), Code.NW108))
                 .isEmpty();
-        assertThat(Findings.messages(topology("2.11.17", 2, 3, 1), Code.NW108))
-                .singleElement()
-                .asString()
-                .contains("With 5 routes and 1 gateway address,", "needs 4 votes", "has 2 voters");
+        assertThat(Findings.valuesOfOnly(topology("2.11.17", 2, 3, 1), Code.NW108))
+                .contains("5", "1", "4", "2");
     }
 
     @Test

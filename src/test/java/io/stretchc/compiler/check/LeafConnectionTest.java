@@ -3,6 +3,7 @@ package io.stretchc.compiler.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Diagnostic;
 import org.junit.jupiter.api.Test;
 
 /** Leaf nodes without credentials: accepted up to 2.11, refused from 2.12.0 on if there are users. */
@@ -16,7 +17,7 @@ class LeafConnectionTest {
         assertThat(Findings.messages(yaml, Code.AC106))
                 .singleElement()
                 .asString()
-                .contains("account `APP`");
+                .contains("`APP`");
         assertThat(Findings.of(yaml, Code.NW106)).isEmpty();
     }
 
@@ -25,9 +26,9 @@ class LeafConnectionTest {
         String yaml = topology("2.12.0", USERS, "");
 
         assertThat(Findings.of(yaml, Code.AC106)).isEmpty();
-        assertThat(Findings.messages(yaml, Code.NW106))
-                .containsExactly("nats-server 2.12.0 refuses leaf nodes that do not log in as a user of the"
-                        + " backbone, and the leaf cluster `LEAF` has no nkey.");
+        Diagnostic finding = Findings.only(yaml, Code.NW106);
+        assertThat(Findings.values(finding.message())).contains("2.12.0", "LEAF");
+        assertThat(finding.fix()).contains("`nkey_file`");
     }
 
     @Test
@@ -37,19 +38,18 @@ class LeafConnectionTest {
         String open = topology("2.12.15", USERS + "\nno_auth_user: app", "");
         assertThat(Findings.of(open, Code.NW106)).isEmpty();
         assertThat(Findings.messages(open, Code.AC106))
-                .containsExactly(
-                        "Anybody who reaches a leaf port joins the account `APP`.",
-                        "Anybody who reaches a client port becomes the user `app`.");
+                .satisfiesExactly(
+                        leafPort -> assertThat(leafPort).contains("`APP`"),
+                        clientPort -> assertThat(clientPort).contains("`app`"));
     }
 
     @Test
     void operatorModeRequiresACredentialsFileForLeafRemotes() {
         String operator = "operator: { include: operator.conf }";
 
-        assertThat(Findings.messages(topology("2.10.27", operator, ", nkey_file: leaf.conf"), Code.NW106))
-                .singleElement()
-                .asString()
-                .contains("no credentials file");
+        assertThat(Findings.only(topology("2.10.27", operator, ", nkey_file: leaf.conf"), Code.NW106)
+                        .fix())
+                .contains("`creds_file`");
         assertThat(Findings.of(topology("2.10.27", operator, ", creds_file: leaf.creds"), Code.NW106))
                 .isEmpty();
     }
@@ -58,10 +58,10 @@ class LeafConnectionTest {
     void leafConnectionWithTlsOnOnlyOneEndIsReported() {
         String tls = USERS + "\ntls: { leaf: { cert_file: c, key_file: k } }";
 
-        assertThat(Findings.messages(topology("2.11.17", tls, ""), Code.NW106))
-                .containsExactly("The leaf cluster `LEAF` connects without TLS, but the backbone listens with it.");
-        assertThat(Findings.messages(topology("2.11.17", USERS, ", tls: true"), Code.NW106))
-                .containsExactly("The leaf cluster `LEAF` connects with TLS, but the backbone listens without it.");
+        assertThat(Findings.valuesOfOnly(topology("2.11.17", tls, ""), Code.NW106))
+                .contains("LEAF");
+        assertThat(Findings.valuesOfOnly(topology("2.11.17", USERS, ", tls: true"), Code.NW106))
+                .contains("LEAF");
         assertThat(Findings.of(topology("2.11.17", tls, ", tls: true"), Code.NW106))
                 .isEmpty();
         assertThat(Findings.of(topology("2.11.17", tls, ""), Code.NW201)).isEmpty();

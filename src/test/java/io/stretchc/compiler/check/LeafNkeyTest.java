@@ -9,20 +9,16 @@ import org.junit.jupiter.api.Test;
 class LeafNkeyTest {
     @Test
     void nkeyOfALeafRemoteRequiresVersion2108() {
-        assertThat(Findings.messages(topology("2.10.7", "leaf-nkey.conf"), Code.TP107))
-                .singleElement()
-                .asString()
-                .contains("`nkey_file` needs nats-server 2.10.8");
+        assertThat(Findings.valuesOfOnly(topology("2.10.7", "leaf-nkey.conf"), Code.TP107))
+                .contains("nkey_file", "2.10.8");
         assertThat(Findings.messages(topology("2.10.8", "leaf-nkey.conf"), Code.TP107))
                 .isEmpty();
     }
 
     @Test
     void nkeyFileOfALeafRemoteMustBeARelativePath() {
-        assertThat(Findings.messages(topology("2.10.27", "/etc/leaf-nkey.conf"), Code.TP109))
-                .singleElement()
-                .asString()
-                .contains("is absolute");
+        assertThat(Findings.valuesOfOnly(topology("2.10.27", "/etc/leaf-nkey.conf"), Code.TP109))
+                .contains("/etc/leaf-nkey.conf");
         assertThat(Findings.messages(topology("2.10.27", "secrets/leaf-nkey.conf"), Code.TP109))
                 .isEmpty();
     }

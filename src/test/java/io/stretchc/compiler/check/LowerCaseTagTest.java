@@ -3,6 +3,7 @@ package io.stretchc.compiler.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.Code;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** nats-server converts tags and the unique prefix to lower case wherever they appear. */
@@ -23,12 +24,13 @@ class LowerCaseTagTest {
                 """;
 
         assertThat(Findings.messages(yaml, Code.PL108))
+                .map(Findings::values)
                 .containsExactly(
-                        "nats-server reads the tag `Unique:` as `unique:`.",
-                        "nats-server reads the tag `A` as `a`.",
-                        "nats-server reads the tag `Ha:1` as `ha:1`.",
-                        "nats-server reads the tag `Host:` as `host:`.",
-                        "nats-server reads the tag `Shop:1` as `shop:1`.",
-                        "nats-server reads the tag `B` as `b`.");
+                        List.of("Unique:", "unique:"),
+                        List.of("A", "a"),
+                        List.of("Ha:1", "ha:1"),
+                        List.of("Host:", "host:"),
+                        List.of("Shop:1", "shop:1"),
+                        List.of("B", "b"));
     }
 }

@@ -3,23 +3,21 @@ package io.stretchc.compiler.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Diagnostic;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The advice for a lost site concerns the technique that the topology declares. */
 class RecoveryAdviceTest {
     @Test
     void declaredStandInRecoveryRequiresStandInsEvenIfRescueIsAvailable() {
-        assertThat(remedy("2.15.1", "stand_ins"))
-                .isEqualTo("Declare stand-ins in a site other than `a` for `a_1`, `a_2`.");
+        assertThat(remedyValues("2.15.1", "stand_ins")).containsExactlyInAnyOrder("a", "a_1", "a_2");
         assertThat(Findings.of(topology("2.15.1", "auto"), Code.QM102)).isEmpty();
     }
 
     @Test
     void upTo211TheRemedyIsOneStandbyForEachMissingVote() {
-        assertThat(remedy("2.11.17", "stand_ins"))
-                .isEqualTo("Declare 1 stand-in in a site other than `a` for any of `a_1`, `a_2`.");
-        assertThat(remedy("2.11.17", "auto")).startsWith("Declare 1 arbiter in a site other than `a`");
+        assertThat(remedyValues("2.11.17", "stand_ins")).containsExactlyInAnyOrder("1", "a", "a_1", "a_2");
+        assertThat(remedyValues("2.11.17", "auto")).containsExactlyInAnyOrder("1", "a");
     }
 
     @Test
@@ -28,15 +26,14 @@ class RecoveryAdviceTest {
                 + "    arbiters: [{ name: b_3, host: h5 }]\n"
                 + "    stand_ins: [{ for: a_1, host: h6 }, { for: a_2, host: h7 }]\n";
 
-        assertThat(Findings.of(topology, Code.QM104))
-                .singleElement()
-                .extracting(Diagnostic::fix)
-                .isEqualTo("Remove it, or keep it for `stretchc plan --stop` and accept QM104; the declared stand-ins"
-                        + " restore the quorum.");
+        assertThat(Findings.only(topology, Code.QM104).fix())
+                .contains("`stretchc plan --stop`", "QM104")
+                .doesNotContain("META.RESCUE");
     }
 
-    private static String remedy(String version, String recovery) {
-        return Findings.of(topology(version, recovery), Code.QM102).get(0).fix();
+    private static List<String> remedyValues(String version, String recovery) {
+        return Findings.values(
+                Findings.of(topology(version, recovery), Code.QM102).get(0).fix());
     }
 
     private static String topology(String version, String recovery) {

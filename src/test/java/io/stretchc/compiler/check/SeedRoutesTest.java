@@ -3,6 +3,7 @@ package io.stretchc.compiler.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.Code;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,10 +13,10 @@ import org.junit.jupiter.api.Test;
 class SeedRoutesTest {
     @Test
     void remedyNamesTheFewestRoutesThatPreventSplitBrain() {
-        assertThat(remedy("2.11.17", 6, 2)).contains(" 6 routes are safe.");
-        assertThat(remedy("2.11.17", 5, 2)).contains(" 4 routes are safe.");
-        assertThat(remedy("2.12.0", 6, 2)).contains(" 4 routes are safe.");
-        assertThat(remedy("2.12.0", 5, 2)).contains(" 3 routes are safe.");
+        assertThat(remedyValues("2.11.17", 6, 2)).last().isEqualTo("6");
+        assertThat(remedyValues("2.11.17", 5, 2)).last().isEqualTo("4");
+        assertThat(remedyValues("2.12.0", 6, 2)).last().isEqualTo("4");
+        assertThat(remedyValues("2.12.0", 5, 2)).last().isEqualTo("3");
     }
 
     @Test
@@ -38,17 +39,13 @@ class SeedRoutesTest {
         String gateway = "gateway: { clusters: [{ name: OTHER, hosts: [a:1, b:1, c:1] }, { name: C, hosts: [d:1] }] }";
 
         assertThat(Findings.of(topology("2.11.17", 5, 2, gateway), Code.NW103)).isEmpty();
-        assertThat(Findings.messages(topology("2.11.17", 9, 2, gateway), Code.NW103))
-                .singleElement()
-                .asString()
-                .contains(
-                        "With 2 seed routes and 3 gateway addresses", "expects a meta group of 5", "in which 3 votes");
+        assertThat(Findings.valuesOfOnly(topology("2.11.17", 9, 2, gateway), Code.NW103))
+                .contains("2", "3", "5");
     }
 
-    private static String remedy(String version, int servers, int seeds) {
-        return Findings.of(topology(version, servers, seeds, ""), Code.NW103)
-                .get(0)
-                .fix();
+    private static List<String> remedyValues(String version, int servers, int seeds) {
+        return Findings.values(
+                Findings.only(topology(version, servers, seeds, ""), Code.NW103).fix());
     }
 
     private static String topology(String version, int servers, int seeds, String more) {

@@ -28,7 +28,8 @@ class ServerSubjectsTest {
     @Test
     void streamOnAllSubjectsMayHaveOnlyOneReplica() {
         assertThatFindings(">", ", no_ack: true, replicas: 3")
-                .containsExactly("The stream `S` stores all subjects with 3 replicas, but nats-server allows one.");
+                .singleElement()
+                .satisfies(message -> assertThat(Findings.values(message)).contains("S", "3"));
     }
 
     private static ListAssert<String> assertThatFindings(String subject, String more) {

@@ -47,9 +47,7 @@ class SharedMachineTest {
                         topology("{ host: a.example, listen: 10.1.0.5 }", "{ host: b.example, listen: 10.1.0.5 }"),
                         Code.NW101))
                 .first()
-                .isEqualTo(
-                        "The client port 4222 of `two` is already used as the client port of `one`, which listens on the"
-                                + " same machine `10.1.0.5`.");
+                .satisfies(message -> assertThat(Findings.values(message)).contains("4222", "two", "one", "10.1.0.5"));
     }
 
     private static int countPortConflicts(String one, String two) {

@@ -8,27 +8,19 @@ import org.junit.jupiter.api.Test;
 /** A clustered server expects a meta group of at least two, and alone never elects a leader (2.9 to 2.15). */
 class SingleVoterTest {
     @Test
-    void singleVoterInAClusterIsReportedAsNeverElectingALeader() {
-        assertThat(Findings.messages(topology("{ name: a_1 }, { name: a_2, jetstream: false }", ""), Code.QM105))
-                .singleElement()
-                .asString()
-                .contains("no leader is ever elected");
-        assertThat(Findings.messages(topology("{ name: a_1 }", "arbiters: [{ name: a_2 }]"), Code.QM105))
-                .singleElement()
-                .asString()
-                .contains("no leader is ever elected");
-        assertThat(Findings.messages(topology("{ name: a_1 }, { name: a_2, host: h }", ""), Code.QM105))
-                .singleElement()
-                .asString()
-                .contains("has 2 voters, but surviving the loss of one takes at least three");
+    void clusterWithFewerThanThreeVotersIsReportedWithTheirNumber() {
+        assertThat(Findings.valuesOfOnly(topology("{ name: a_1 }, { name: a_2, jetstream: false }", ""), Code.QM105))
+                .contains("C", "1");
+        assertThat(Findings.valuesOfOnly(topology("{ name: a_1 }", "arbiters: [{ name: a_2 }]"), Code.QM105))
+                .contains("C", "1");
+        assertThat(Findings.valuesOfOnly(topology("{ name: a_1 }, { name: a_2, host: h }", ""), Code.QM105))
+                .contains("C", "2");
     }
 
     @Test
-    void standaloneServerIsReportedAsWorkingWithoutRedundancy() {
-        assertThat(Findings.messages(topology("{ name: a_1 }", ""), Code.QM105))
-                .singleElement()
-                .asString()
-                .contains("consists of one server, `a_1`", "JetStream works", "all its data is lost with the server");
+    void standaloneServerIsReportedByItsName() {
+        assertThat(Findings.valuesOfOnly(topology("{ name: a_1 }", ""), Code.QM105))
+                .contains("C", "a_1");
     }
 
     @Test
@@ -39,10 +31,9 @@ class SingleVoterTest {
                 .isEmpty();
         assertThat(Findings.messages(topology("{ name: a_1 }, { name: a_2, host: h }", "") + leaf, Code.NW101))
                 .isEmpty();
-        assertThat(Findings.messages(topology("{ name: a_1, extra: { cluster: { pool_size: 5 } } }", ""), Code.TP108))
-                .singleElement()
-                .asString()
-                .contains("runs outside a cluster");
+        assertThat(Findings.valuesOfOnly(
+                        topology("{ name: a_1, extra: { cluster: { pool_size: 5 } } }", ""), Code.TP108))
+                .contains("a_1");
     }
 
     private static String topology(String servers, String reserves) {

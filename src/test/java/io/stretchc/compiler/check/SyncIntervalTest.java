@@ -17,14 +17,10 @@ class SyncIntervalTest {
 
     @Test
     void defaultSyncIntervalIsOneMinuteOn29AndTwoMinutesLater() {
-        assertThat(Findings.messages(topology("2.9.10"), Code.DU101))
-                .singleElement()
-                .asString()
-                .contains("default of 1 minute", "up to 1 minute of");
-        assertThat(Findings.messages(topology("2.10.0"), Code.DU101))
-                .singleElement()
-                .asString()
-                .contains("default of 2 minutes", "up to 2 minutes of");
+        assertThat(Findings.valuesOfOnly(topology("2.9.10"), Code.DU101))
+                .contains("1")
+                .doesNotContain("2");
+        assertThat(Findings.valuesOfOnly(topology("2.10.0"), Code.DU101)).contains("2");
     }
 
     private static String topology(String version) {

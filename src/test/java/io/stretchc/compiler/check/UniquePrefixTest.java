@@ -19,10 +19,8 @@ class UniquePrefixTest {
     @Test
     void serverWithTheNoJetStreamTagIsNotAPlacementCandidate() {
         assertThat(Findings.of(topology("ha:1", ""), Code.PL103)).isEmpty();
-        assertThat(Findings.messages(topology("ha:1", ", \"!jetstream\""), Code.PL103))
-                .singleElement()
-                .asString()
-                .contains("only 2 JetStream servers have the tags", "`s_2`, `s_3`");
+        assertThat(Findings.valuesOfOnly(topology("ha:1", ", \"!jetstream\""), Code.PL103))
+                .contains("2", "s_2", "s_3");
     }
 
     private static String topology(String placementTag, String tagsOfFirst) {

@@ -121,7 +121,10 @@ class StreamEditTest {
         assertThat(change.conflictIn(config("'description':'old'"))).isEmpty();
         assertThat(change.conflictIn(config("'description':'new'"))).isEmpty();
         assertThat(change.conflictIn(config("'description':'nats://u:pw@host'")))
-                .hasValue("`description` is `(a secret, not shown)`, but the plan changes it from `old` to `new`");
+                .get()
+                .asString()
+                .contains("`description`", "`old`", "`new`")
+                .doesNotContain("pw@host");
     }
 
     @ParameterizedTest

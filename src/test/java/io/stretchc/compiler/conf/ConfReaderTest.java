@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,26 +93,28 @@ class ConfReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "a { b: 1 | etc/nats.conf:1: the block that begins here has no end.",
-                "a: \"b | etc/nats.conf:1: the text that begins here has no closing `\"`.",
-                "a: 'b | etc/nats.conf:1: the text that begins here has no closing `'`.",
-                "a: [ 1, 2 | etc/nats.conf:1: the list that begins here has no end.",
-                "a: | etc/nats.conf:1: the setting `a` has no value.",
-                "a: \"\\q\" | etc/nats.conf:1: nats-server knows no escape `\\q`.",
-                "a: D:\\data | etc/nats.conf:1: nats-server knows no escape `\\d`.",
-                "a: \uFFFD | etc/nats.conf:1: this value is not UTF-8 text. Save the file as UTF-8.",
-                "a: [1,2] | etc/nats.conf:1: the list that begins here has no end. nats-server takes the `]` behind a number"
-                        + " for a part of the value: put a blank before it.",
-                "a { b: x c: y } | etc/nats.conf:1: a value ends before `c`, and neither a comma nor a new line follows it.",
-                "a: [ 1;2 ] | etc/nats.conf:1: a value ends before `;`, and neither a comma nor a new line follows it.",
-                "a: [ 1,, 2 ] | etc/nats.conf:1: a value is missing before `,`.",
-                "a { b: 1,, c: 2 } | etc/nats.conf:1: a name is missing before `,`.",
-                "a: 10.0.0.0/8 | etc/nats.conf:1: a value ends before `/`, and neither a comma nor a new line follows it.",
-                "a: 4222-4230 | etc/nats.conf:1: what begins here is neither a number nor a date. Write a text in quotes.",
-                "include loop.conf | etc/loop2.conf:2: the file `loop.conf` includes itself."
+                "a { b: 1 | UNCLOSED_BLOCK | etc/nats.conf:1 | ''",
+                "a: \"b | UNCLOSED_TEXT | etc/nats.conf:1 | `\"`",
+                "a: 'b | UNCLOSED_TEXT | etc/nats.conf:1 | `'`",
+                "a: [ 1, 2 | UNCLOSED_LIST | etc/nats.conf:1 | ''",
+                "a: | SETTING_WITHOUT_VALUE | etc/nats.conf:1 | `a`",
+                "a: \"\\q\" | UNKNOWN_ESCAPE | etc/nats.conf:1 | `\\q`",
+                "a: D:\\data | UNKNOWN_ESCAPE | etc/nats.conf:1 | `\\d`",
+                "a: \uFFFD | NOT_UTF8 | etc/nats.conf:1 | UTF-8",
+                "a: [1,2] | BRACKET_AFTER_NUMBER | etc/nats.conf:1 | `]`",
+                "a { b: x c: y } | MISSING_SEPARATOR | etc/nats.conf:1 | `c`",
+                "a: [ 1;2 ] | MISSING_SEPARATOR | etc/nats.conf:1 | `;`",
+                "a: [ 1,, 2 ] | MISSING_VALUE | etc/nats.conf:1 | `,`",
+                "a { b: 1,, c: 2 } | MISSING_NAME | etc/nats.conf:1 | `,`",
+                "a: 10.0.0.0/8 | MISSING_SEPARATOR | etc/nats.conf:1 | `/`",
+                "a: 4222-4230 | MALFORMED_NUMBER | etc/nats.conf:1 | ''",
+                "include loop.conf | INCLUDE_CYCLE | etc/loop2.conf:2 | `loop.conf`"
             })
-    void syntaxErrorIsReportedWithItsFileAndLine(String text, String message) {
-        assertThatThrownBy(() -> read(text)).isInstanceOf(ConfException.class).hasMessage(message);
+    void syntaxErrorIsReportedWithItsFileAndLine(
+            String text, SyntaxProblem problem, String location, String namedValue) {
+        assertThatReadingFails(text, problem)
+                .hasMessageStartingWith(location + ": ")
+                .hasMessageContaining(namedValue);
     }
 
     /** nats-server 2.9.25 and 2.15.3 refuse exactly these; with quotes in the value, they read it. */
@@ -123,28 +126,34 @@ class ConfReaderTest {
         ConfBlock block = reader.read("etc/nats.conf", "port: 1\npassword: $PW\nuser: u");
 
         assertThat(block).containsEntry("user", "u");
-        assertThat(reader.unreadableVariables())
-                .hasSize(broken ? 1 : 0)
-                .allSatisfy(text -> assertThat(text)
-                        .startsWith(
-                                "etc/nats.conf:2: nats-server cannot read the value of the environment variable `PW`")
-                        .contains("Put quotes into the value, as in PW='\"...\"'")
-                        .doesNotContain("hunter2"));
+        assertThat(reader.unreadableVariables()).hasSize(broken ? 1 : 0).allSatisfy(variable -> {
+            assertThat(variable.name()).isEqualTo("PW");
+            assertThat(variable.describe())
+                    .startsWith("etc/nats.conf:2: ")
+                    .contains("`PW`", "PW='\"...\"'")
+                    .doesNotContain("hunter2");
+        });
     }
 
     @Test
     void onlyInsideABlockAValueMayBeginOnTheNextLine() throws ConfException {
         assertThat(read("a {\n b:\n 1 }").block("a")).containsEntry("b", 1L);
-        assertThatThrownBy(() -> read("\na:\n 1"))
-                .hasMessage("etc/nats.conf:2: the value of `a` must begin on the same line.");
+        assertThatReadingFails("\na:\n 1", SyntaxProblem.VALUE_ON_NEXT_LINE)
+                .hasMessageStartingWith("etc/nats.conf:2: ")
+                .hasMessageContaining("`a`");
     }
 
     @Test
     void nestingBeyondTheLimitIsRejected() {
         for (String open : List.of("{ a ", "[")) {
-            assertThatThrownBy(() -> read("a: " + open.repeat(100_000)))
-                    .isInstanceOf(ConfException.class)
-                    .hasMessageContaining("nested deeper than 100");
+            assertThatReadingFails("a: " + open.repeat(100_000), SyntaxProblem.NESTED_TOO_DEEP)
+                    .hasMessageContaining("100");
         }
+    }
+
+    private static AbstractThrowableAssert<?, ?> assertThatReadingFails(String text, SyntaxProblem problem) {
+        return assertThatThrownBy(() -> read(text))
+                .isInstanceOfSatisfying(
+                        ConfException.class, e -> assertThat(e.failureReason()).contains(problem));
     }
 }

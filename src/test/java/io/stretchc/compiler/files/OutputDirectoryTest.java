@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.compiler.files.FileChange.Kind;
+import io.stretchc.compiler.files.OutputException.Obstacle;
 import io.stretchc.language.diag.Code;
 import io.stretchc.platform.hash.Sha256;
 import java.io.IOException;
@@ -176,9 +177,7 @@ class OutputDirectoryTest {
         Files.writeString(root.resolve("manifest.json"), manifest);
 
         assertThatThrownBy(() -> compile("a", "1\n"))
-                .isInstanceOfSatisfying(
-                        OutputException.class, e -> assertThat(e.code()).isEqualTo(Code.FS101))
-                .hasMessageContaining("damaged");
+                .satisfies(e -> assertObstacle(e, Obstacle.DAMAGED_MANIFEST, root.resolve("manifest.json")));
         assertThat(root.resolve("a")).doesNotExist();
     }
 
@@ -211,9 +210,7 @@ class OutputDirectoryTest {
         Files.createDirectories(root.resolve("b/c"));
 
         assertThatThrownBy(() -> compile("a", "1\n", "b", "1\n"))
-                .isInstanceOfSatisfying(
-                        OutputException.class, e -> assertThat(e.code()).isEqualTo(Code.FS101))
-                .hasMessageContaining("is a directory");
+                .satisfies(e -> assertObstacle(e, Obstacle.DIRECTORY_IN_PLACE_OF_FILE, root.resolve("b")));
         assertThat(readTree()).isEmpty();
     }
 
@@ -223,8 +220,7 @@ class OutputDirectoryTest {
         Files.writeString(root.resolve("servers"), "mine");
 
         assertThatThrownBy(() -> compile("a", "1\n", "servers/us_1.conf", "1\n"))
-                .isInstanceOf(OutputException.class)
-                .hasMessageContaining("servers is not a directory");
+                .satisfies(e -> assertObstacle(e, Obstacle.NOT_A_DIRECTORY, root.resolve("servers")));
         assertThat(readTree()).containsOnlyKeys("servers");
     }
 
@@ -246,9 +242,7 @@ class OutputDirectoryTest {
         Files.createDirectories(dir.resolve("out"));
         Files.writeString(root, "mine");
 
-        assertThatThrownBy(() -> compile("a", "1\n"))
-                .isInstanceOf(OutputException.class)
-                .hasMessageContaining("not a directory");
+        assertThatThrownBy(() -> compile("a", "1\n")).satisfies(e -> assertObstacle(e, Obstacle.NOT_A_DIRECTORY, root));
     }
 
     @Test
@@ -289,7 +283,7 @@ class OutputDirectoryTest {
         assertThatThrownBy(() -> compile("servers/us_1.conf", "1\n"))
                 .isInstanceOfSatisfying(
                         OutputException.class, e -> assertThat(e.remedy()).contains("--out"))
-                .hasMessageContaining("symbolic link");
+                .satisfies(e -> assertObstacle(e, Obstacle.SYMBOLIC_LINK, root.resolve("servers")));
         assertThat(elsewhere).isEmptyDirectory();
     }
 
@@ -380,5 +374,12 @@ class OutputDirectoryTest {
             }
         }
         return files;
+    }
+
+    private static void assertObstacle(Throwable thrown, Obstacle obstacle, Path named) {
+        assertThat(thrown).hasMessageContaining(named.toString()).isInstanceOfSatisfying(OutputException.class, e -> {
+            assertThat(e.code()).isEqualTo(Code.FS101);
+            assertThat(e.obstacle()).contains(obstacle);
+        });
     }
 }

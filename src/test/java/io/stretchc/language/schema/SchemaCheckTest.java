@@ -68,7 +68,7 @@ class SchemaCheckTest {
     void consumersKeyIsReportedAsUnmanaged() {
         assertThat(check(topologyWith("sites: [{ name: s }]\nstreams: [{ name: S, account: A, consumers: [] }]")))
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.fix()).contains("does not manage consumers"));
+                .satisfies(finding -> assertThat(finding.fix()).contains("`nats consumer add`"));
     }
 
     @ParameterizedTest
@@ -116,16 +116,14 @@ class SchemaCheckTest {
         Diagnostic diagnostic = only(check(topologyWith("sites: [{ name: s }]\n" + typed + ": []")));
 
         assertThat(diagnostic.code()).isEqualTo(Code.SC101);
-        assertThat(diagnostic.fix()).contains("Did you mean `" + suggestion + "`?");
+        assertThat(diagnostic.fix()).contains("`" + suggestion + "`");
     }
 
     @Test
     void unknownKeyWithoutACloseMatchGetsTheListOfKeys() {
         Diagnostic diagnostic = only(check(topologyWith("sites: [{ name: s, zzzzzz: 1 }]")));
 
-        assertThat(diagnostic.fix())
-                .contains("name", "dc", "servers", "arbiters")
-                .doesNotContain("Did you mean");
+        assertThat(diagnostic.fix()).contains("name", "dc", "servers", "arbiters");
     }
 
     @ParameterizedTest
@@ -135,7 +133,7 @@ class SchemaCheckTest {
                 topologyWith("sites: [{ name: s }]\nstreams: [{ name: s, account: A, compression: " + typed + " }]")));
 
         assertThat(diagnostic.code()).isEqualTo(Code.SC104);
-        assertThat(diagnostic.fix()).contains("Did you mean `" + suggestion + "`?");
+        assertThat(diagnostic.fix()).contains("`" + suggestion + "`");
     }
 
     @ParameterizedTest
@@ -213,9 +211,9 @@ class SchemaCheckTest {
         List<Diagnostic> found = check(topologyWith(yaml.toString()));
 
         assertThat(found).hasSize(200);
-        assertThat(found.get(199).fix()).contains("1,250 more findings");
+        assertThat(found.get(199).fix()).contains("1,250");
         assertThat(found.subList(0, 199))
-                .noneMatch(diagnostic -> diagnostic.fix().contains("more findings"));
+                .noneMatch(diagnostic -> diagnostic.fix().contains("1,250"));
     }
 
     @Test

@@ -105,7 +105,7 @@ class YamlReaderTest {
 
         assertThat(diagnostic.code()).isEqualTo(Code.YM101);
         assertThat(diagnostic.span().line()).isEqualTo(2);
-        assertThat(diagnostic.message() + diagnostic.fix()).contains("anchor");
+        assertThat(diagnostic.message() + diagnostic.fix()).contains("`*nobody`", "`&nobody`");
     }
 
     @ParameterizedTest
@@ -221,12 +221,12 @@ class YamlReaderTest {
     }
 
     @Test
-    void tabIndentationIsRejectedWithARemedy() {
+    void tabIndentationIsRejectedAtTheTab() {
         Diagnostic diagnostic = only(read("a:\n\tb: 1\n"));
 
         assertThat(diagnostic.code()).isEqualTo(Code.YM101);
         assertThat(diagnostic.span().line()).isEqualTo(2);
-        assertThat(diagnostic.fix()).contains("spaces");
+        assertThat(diagnostic.span().column()).isEqualTo(1);
     }
 
     @Test
