@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +115,7 @@ final class ApplyLockIT {
     }
 
     @Test
+    @Tag("long")
     void aSubscriberThatDoesNotRespondMakesTheLockUnknown() throws Exception {
         try (var suspended = TestClient.connect(RealCluster.clientOptions(url(EAST))
                         .userInfo("admin", "secret")
@@ -127,6 +129,7 @@ final class ApplyLockIT {
     }
 
     @Test
+    @Tag("long")
     void aUserWithoutPermissionForTheSubjectDoesNotGetTheLock() throws Exception {
         for (String user : List.of("no_subscribe", "no_publish")) {
             try (var lock = connectLock(EAST, user, "denied", 1)) {

@@ -3,6 +3,9 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Condition;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class ApplyUnderFaultsIT {
     private static final int PORTS = 17_700;
+    private static final String JOURNAL = "plan.yaml.journal.jsonl";
+    /** The operating system's error for a write beyond {@code ulimit -f}. */
+    private static final String FILE_SIZE_ERROR = "File too large";
+
     private static final List<String> SURVIVORS = List.of("emea_1", "emea_2", "emea_3");
 
     @Test
@@ -59,7 +66,7 @@ final class ApplyUnderFaultsIT {
             await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
                 CommandRun plan = lab.run("plan", "recover", "--lost", "us", lab.topology());
                 assertThat(plan.code()).as(plan.toString()).isEqualTo(4);
-                assertThat(plan.err()).contains("These accept connections, but send nothing", "`us_1` at ");
+                assertThat(plan.err()).contains("`us`").containsPattern("`us_1`[^`]*127\\.0\\.0\\.1:\\d+");
             });
         } finally {
             signal("-CONT", site);
@@ -88,31 +95,55 @@ final class ApplyUnderFaultsIT {
         assertRefused(
                 lab,
                 lab.run("apply", plan, "--attest-lost", "us", "--reason", "a test"),
-                "The plan is not approved yet.",
+                "stretchc show",
                 "--approve " + id);
         assertRefused(
                 lab,
                 lab.run("apply", plan, "--approve", "0123456789ab", "--attest-lost", "us", "--reason", "a test"),
-                "The approval names the id `0123456789ab`, but the id of this plan is sha256:" + id);
-        assertRefused(lab, lab.run("apply", plan, "--approve", id.substring(0, 8)), "at least its first 12 digits");
+                "`0123456789ab`",
+                "sha256:" + id);
+        assertRefused(
+                lab,
+                lab.run("apply", plan, "--approve", id.substring(0, 8)),
+                "`" + id.substring(0, 8) + "`",
+                "sha256:" + id);
         assertRefused(
                 lab,
                 lab.run("apply", plan, "--yes", "--attest-lost", "us", "--reason", "a test"),
-                "`--yes` does not approve what cannot be undone",
-                "5 such steps, from `move-acc1-foo` on");
-        assertRefused(lab, lab.run("apply", plan, "--approve", id), "Nobody has confirmed that the site `us` is gone");
+                "`--yes`",
+                "`move-acc1-foo`",
+                "--approve " + id);
+        assertRefused(lab, lab.run("apply", plan, "--approve", id), "--attest-lost us");
         assertRefused(
                 lab,
                 lab.run("apply", plan, "--approve", id, "--attest-lost", "emea", "--reason", "a test"),
-                "needs no attestation that the site `emea` is lost");
+                "`emea`",
+                "`us`");
         CommandRun withoutReason = lab.run("apply", plan, "--approve", id, "--attest-lost", "us");
         assertThat(withoutReason.code()).isEqualTo(2);
         CommandRun dryRun = lab.run("apply", plan, "--dry-run");
         assertThat(dryRun.code()).as(dryRun.toString()).isZero();
-        assertThat(dryRun.out()).contains("[1/14] census: already holds", "remove-us_1: waits for: ");
+        assertDryRunNamesUnmetConditions(dryRun, PlanFiles.read(lab.plan()));
         assertThat(lab.journal())
                 .satisfiesAnyOf(
                         j -> assertThat(j).doesNotExist(), j -> assertThat(j).isEmptyFile());
+    }
+
+    private static void assertDryRunNamesUnmetConditions(CommandRun dryRun, Plan plan) {
+        List<String> steps = plan.steps().stream().map(step -> step.id().text()).toList();
+        List<String> lines = dryRun.out().lines().toList();
+        int removal = steps.indexOf("remove-us_1");
+        assertThat(lines).hasSize(14);
+        assertThat(lines.get(0))
+                .contains("census")
+                .doesNotContain(describe(plan.steps().get(0).after()));
+        assertThat(lines.get(removal))
+                .contains("remove-us_1")
+                .containsAnyOf(describe(plan.steps().get(removal).before()));
+    }
+
+    private static String[] describe(List<Condition> conditions) {
+        return conditions.stream().map(Condition::describe).toArray(String[]::new);
     }
 
     private static void assertEditedPlanIsRejected(SiteLossLab lab) throws IOException {
@@ -143,9 +174,9 @@ final class ApplyUnderFaultsIT {
         Path file = Path.of(lab.topology());
         String original = Files.readString(file);
         Files.writeString(file, original.replace("fallbacks: [emea, us]", "fallbacks: [us, emea]"));
-        assertRefused(lab, lab.apply(), "is not the one that the plan was made from: it has changed since then");
+        assertRefused(lab, lab.apply(), "topology.yaml`", "`--topology`");
         Files.delete(file);
-        assertRefused(lab, lab.apply(), "was not found. Name it with `--topology`");
+        assertRefused(lab, lab.apply(), "topology.yaml`", "`--topology`");
         Files.writeString(file, original);
     }
 
@@ -157,7 +188,7 @@ final class ApplyUnderFaultsIT {
             Files.writeString(lab.journal(), text);
             CommandRun refused = lab.apply();
             assertThat(refused.code()).as(text + refused).isEqualTo(1);
-            assertThat(refused.err()).contains("The journal ");
+            assertThat(refused.err()).contains(JOURNAL);
             assertThat(lab.journal()).hasContent(text);
         }
         Files.delete(lab.journal());
@@ -168,26 +199,25 @@ final class ApplyUnderFaultsIT {
                 lab.startApply(List.of("bash", "-c", "set -o pipefail; (ulimit -f 0; exec \"$@\") 2>&1 | cat", "bash"));
         assertThat(full.waitFor(3, TimeUnit.MINUTES)).isTrue();
         assertThat(full.exitValue()).as(Files.readString(lab.applyOutput())).isEqualTo(6);
-        assertThat(Files.readString(lab.applyOutput()))
-                .contains("The journal ", "cannot be written: ", "Nothing was done.");
+        assertThat(Files.readString(lab.applyOutput())).contains(JOURNAL, FILE_SIZE_ERROR, "`--journal`");
         assertThat(lab.journal()).isEmptyFile();
         CommandRun device = lab.apply("--journal", "/dev/full");
         assertThat(device.code()).as(device.toString()).isEqualTo(1);
-        assertThat(device.err()).contains("The journal `/dev/full` cannot be used", "Nothing was done.");
+        assertThat(device.err()).contains("`/dev/full`", "`--journal`");
     }
 
     private static void assertWrongCredentialsPreventTheStart(SiteLossLab lab) throws IOException {
         CommandRun wrong =
                 lab.apply("--server", "127.0.0.1:" + PORTS, "--user", "admin", "--password", "old", "--copies-made");
         assertThat(wrong.code()).as(wrong.toString()).isEqualTo(6);
-        assertThat(wrong.err()).contains("refuses the credentials (user admin)");
+        assertThat(wrong.err()).contains("127.0.0.1:" + PORTS, "admin");
         assertThat(lab.journalEntries()).isEmpty();
     }
 
     /** The plan is stale when a survivor is down, or when the lost site runs again. */
     private static void assertStalePlanIsRefused(SiteLossLab lab) throws IOException {
         lab.runOk("lab", "kill", "emea_2");
-        assertRefused(lab, lab.apply(), "elies on `emea_2`, but there is no answer from it");
+        assertRefused(lab, lab.apply(), "`emea_2`");
         lab.runOk("lab", "start", "emea_2");
 
         lab.runOk("lab", "start", "us");
@@ -223,16 +253,24 @@ final class ApplyUnderFaultsIT {
             CommandRun end = lab.apply();
             assertThat(end.code()).as(end.toString()).isZero();
             lab.assertRecovered(SURVIVORS);
+            List<JsonNode> finished = lab.journalEntries();
             CommandRun again = lab.apply();
             assertThat(again.code()).as(again.toString()).isZero();
-            assertThat(again.err()).contains("Nothing to do: this plan was applied to its end at ");
+            assertThat(lab.journalEntries()).isEqualTo(finished);
         }
     }
 
     private static void applyUntil(SiteLossLab lab, String step) throws IOException {
         CommandRun paused = lab.apply("--pause-after", step);
         assertThat(paused.code()).as(paused.toString()).isEqualTo(5);
-        assertThat(paused.err()).contains("paused after `" + step + "`; run apply again to continue.");
+        assertThat(paused.err()).contains("`" + step + "`");
+        assertPausedAfter(lab, step);
+    }
+
+    private static void assertPausedAfter(SiteLossLab lab, String step) throws IOException {
+        JsonNode last = lab.readJournal().last();
+        assertThat(last.path("event").asText()).as("%s", last).isEqualTo("stopped");
+        assertThat(last.path("step").asText()).as("%s", last).isEqualTo(step);
         assertThat(lab.journalEvents("done")).contains("done " + step);
     }
 
@@ -242,11 +280,7 @@ final class ApplyUnderFaultsIT {
             assertThat(taken.isBound()).isTrue();
             CommandRun stopped = lab.apply();
             assertThat(stopped.code()).as(stopped.toString()).isEqualTo(5);
-            assertThat(stopped.err())
-                    .contains(
-                            "Step `start-emea_4` cannot be done: ",
-                            Integer.toString(port),
-                            "Fix the cause, then run apply again");
+            assertThat(stopped.err()).contains("`start-emea_4`", Integer.toString(port));
         }
         assertThat(lab.journalEvents("done")).doesNotContain("done start-emea_4");
     }
@@ -267,10 +301,7 @@ final class ApplyUnderFaultsIT {
         String before = lab.describeState();
         CommandRun refused = lab.apply();
         assertThat(refused.code()).as(refused.toString()).isEqualTo(4);
-        assertThat(refused.err())
-                .contains(
-                        "`us_1`, `us_2`, `us_3` of the site `us`, which was called lost, answer.",
-                        "Nothing more is done.");
+        assertThat(refused.err()).contains("`us_1`", "`us_2`", "`us_3`", "`us`");
         assertThat(lab.journalEvents("call")).hasSize(calls);
         assertThat(lab.describeState()).isEqualTo(before);
         lab.runOk("lab", "kill", "us");
@@ -296,7 +327,7 @@ final class ApplyUnderFaultsIT {
             Files.writeString(lab.journal(), edited);
             CommandRun refused = lab.apply();
             assertThat(refused.code()).as(refused.toString()).isEqualTo(1);
-            assertThat(refused.err()).contains("cannot be used. Line ");
+            assertThat(refused.err()).contains(JOURNAL);
             assertThat(lab.journal()).hasContent(edited);
         }
         Files.writeString(lab.journal(), original);
@@ -310,16 +341,16 @@ final class ApplyUnderFaultsIT {
         await().until(() -> lab.journalEvents("run").size() > runs);
         CommandRun same = lab.apply();
         assertThat(same.code()).as(same.toString()).isEqualTo(4);
-        assertThat(same.err()).contains("Another apply is using the journal ");
+        assertThat(same.err()).contains(JOURNAL);
         CommandRun other =
                 lab.apply("--journal", lab.home().resolve("other.jsonl").toString());
         assertThat(other.code()).as(other.toString()).isEqualTo(4);
-        assertThat(other.err()).contains("Another apply is working on this cluster now: run ");
+        assertThat(other.err()).contains(lab.readJournal().values("run", "run").get(runs));
         assertThat(first.isAlive()).isTrue();
         lab.runOk("lab", "start", "emea_3");
         assertThat(first.waitFor(3, TimeUnit.MINUTES)).isTrue();
         assertThat(first.exitValue()).as(Files.readString(lab.applyOutput())).isEqualTo(5);
-        assertThat(Files.readString(lab.applyOutput())).contains("paused after `await-leader`");
+        assertPausedAfter(lab, "await-leader");
     }
 
     /**
@@ -337,22 +368,21 @@ final class ApplyUnderFaultsIT {
         int outputOffset = Files.readString(lab.applyOutput()).length();
         try {
             await().until(() ->
-                    Files.readString(lab.applyOutput()).substring(outputOffset).contains("  waiting: "));
+                    Files.readString(lab.applyOutput()).substring(outputOffset).contains("`emea_"));
         } finally {
             signal("-CONT", server);
         }
         lab.runOk("lab", "start", "emea_3");
         assertThat(apply.waitFor(3, TimeUnit.MINUTES)).isTrue();
         assertThat(apply.exitValue()).as(Files.readString(lab.applyOutput())).isEqualTo(5);
-        assertThat(Files.readString(lab.applyOutput()).substring(outputOffset)).contains("paused after `await-leader`");
+        assertPausedAfter(lab, "await-leader");
     }
 
     private static void assertStopsIfASurvivorDies(SiteLossLab lab) throws IOException {
         lab.runOk("lab", "kill", "emea_2");
         CommandRun stopped = lab.apply();
         assertThat(stopped.code()).as(stopped.toString()).isEqualTo(5);
-        assertThat(stopped.err())
-                .contains("Step `census` was not done within 30 s: it was not observed that `emea_2` answers.");
+        assertThat(stopped.err()).contains("`census`", "`emea_2`");
         lab.runOk("lab", "start", "emea_2");
     }
 
@@ -364,8 +394,7 @@ final class ApplyUnderFaultsIT {
                 List.of("bash", "-c", "ulimit -f " + blocks + "; exec \"$@\"", "bash"), "--no-copy-stores");
         assertThat(full.waitFor(3, TimeUnit.MINUTES)).isTrue();
         assertThat(full.exitValue()).as(Files.readString(lab.applyOutput())).isEqualTo(5);
-        assertThat(Files.readString(lab.applyOutput()))
-                .contains("cannot be written: ", "Everything that was done is in the journal.");
+        assertThat(Files.readString(lab.applyOutput())).contains(FILE_SIZE_ERROR);
         assertThat(Files.readString(lab.journal(), StandardCharsets.UTF_8)).endsWith("}\n");
         assertThat(lab.journalEvents("call").size() - calls).isLessThan(8);
         assertThat(lab.journalEvents("done")).doesNotContain("done stop-emea_4");
@@ -388,7 +417,7 @@ final class ApplyUnderFaultsIT {
         new ProcessBuilder("kill", "-INT", Long.toString(apply.pid())).start().waitFor();
         assertThat(apply.waitFor(3, TimeUnit.MINUTES)).isTrue();
         assertThat(apply.exitValue()).as(Files.readString(lab.applyOutput())).isEqualTo(5);
-        assertThat(Files.readString(lab.applyOutput())).contains("interrupted; run apply again to continue");
+        assertThat(lab.readJournal().last().path("reason").asText()).isEqualTo("interrupted");
         lab.runOk("lab", "start", "emea_3");
     }
 }

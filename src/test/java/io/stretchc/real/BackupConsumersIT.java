@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.Message;
 import io.nats.client.api.AckPolicy;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up a stream with three replicas whose consumers have one replica each, and so are spread over the servers. */
+@Tag("long")
 final class BackupConsumersIT {
     private static final List<String> CONSUMERS =
             IntStream.rangeClosed(1, 15).mapToObj(i -> "c" + i).toList();
@@ -60,7 +62,6 @@ final class BackupConsumersIT {
     }
 
     @Test
-    @Tag("long")
     void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup() throws Exception {
         try (RealCluster cluster = boot("2.15.3");
                 TestClient client = connect()) {
@@ -79,15 +80,21 @@ final class BackupConsumersIT {
             cluster.kill(follower);
             await().ignoreExceptions().until(() -> streams.getConsumerNames("S").size() == CONSUMERS.size());
 
-            CommandRun backup = runExpecting(3, "backup", topology(), "--out", backups());
+            JsonNode backup = runExpecting(3, "backup", topology(), "--out", backups(), "--format", "json")
+                    .json();
 
-            assertThat(backup.out()).contains("APP S: 30 messages", "without a leader: " + String.join(", ", lost));
+            JsonNode saved = Reports.find(backup.path("streams"), "stream", "S");
+            assertThat(saved.path("messages").asInt()).isEqualTo(30);
+            assertThat(saved.path("unreachable_consumers"))
+                    .extracting(JsonNode::asText)
+                    .containsExactlyInAnyOrderElementsOf(lost);
             cluster.start("servers/" + follower + ".conf");
             await().ignoreExceptions().until(() -> streams.getConsumers("S").size() == CONSUMERS.size());
             streams.deleteStream("S");
             assertThat(runExpecting(0, "restore-stream", backups(), "--topology", topology())
                             .err())
-                    .contains("NOT RESTORED", lost.get(0));
+                    .contains(lost.get(0));
+            assertThat(streams.getConsumerNames("S")).doesNotContainAnyElementsOf(lost);
             for (String consumer :
                     CONSUMERS.stream().filter(c -> !lost.contains(c)).toList()) {
                 assertThat(pullNext(client, consumer).getData()).as(consumer).containsExactly(2);

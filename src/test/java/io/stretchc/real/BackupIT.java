@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.PullSubscribeOptions;
 import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.PublishAck;
@@ -60,19 +61,15 @@ final class BackupIT {
             fill(client, messages);
             StreamDump before = StreamDump.of(client, STREAMS, home.resolve("before"));
             Path ours = home.resolve("ours");
-            CommandRun backedUp = lab.runOk("backup", lab.topology(), "--out", ours.toString());
-            assertThat(backedUp.out())
-                    .contains("acc1 orders: " + (messages - 10) + " messages, last sequence " + messages
-                            + ", 1 consumer");
-            assertThat(lab.runOk("backup", lab.topology(), "--out", ours.toString())
-                            .out()
-                            .lines())
-                    .hasSize(3)
-                    .allMatch(l -> l.contains("; already backed up, unchanged since "));
+            JsonNode orders = Reports.find(backUp(lab, ours), "stream", "orders");
+            assertThat(orders.path("messages").asInt()).isEqualTo(messages - 10);
+            assertThat(orders.path("last_sequence").asInt()).isEqualTo(messages);
+            assertThat(orders.path("consumers").asInt()).isEqualTo(1);
+            assertThat(Reports.texts(backUp(lab, ours), "outcome")).hasSize(3).containsOnly("unchanged");
 
             CommandRun exists = lab.run("restore-stream", ours.toString(), "--topology", lab.topology());
             assertThat(exists.code()).isEqualTo(4);
-            assertThat(exists.err()).contains("The stream `orders` of `acc1` exists already.");
+            assertThat(exists.err()).contains("`orders`", "`acc1`");
             deleteAllStreams(client);
             lab.runOk("restore-stream", ours.toString(), "--topology", lab.topology());
             assertThat(findDifferences(client, before, home)).isEmpty();
@@ -99,6 +96,13 @@ final class BackupIT {
             lab.runOk("restore-stream", theirs.toString(), "--account", "acc1", "--topology", lab.topology());
             assertThat(findDifferences(client, before, home)).isEmpty();
         }
+    }
+
+    /** Backs up all streams, and returns the result for each. */
+    private static JsonNode backUp(BackupLab lab, Path directory) {
+        return lab.runOk("backup", lab.topology(), "--out", directory.toString(), "--format", "json")
+                .json()
+                .path("streams");
     }
 
     private static List<String> findDifferences(TestClient client, StreamDump before, Path home) throws Exception {
@@ -140,15 +144,13 @@ final class BackupIT {
                     CommandRun refused = lab.run(
                             "restore-stream", bad.toString(), "--account", "acc1", "--topology", lab.topology());
                     assertThat(refused.code()).as(damage + ": " + refused).isEqualTo(1);
-                    assertThat(refused.err())
-                            .contains("orders` cannot be used. ")
-                            .doesNotContain("Exception");
+                    assertThat(refused.err()).contains("orders`").doesNotContain("Exception");
                     assertThat(client.connection().jetStreamManagement().getStreamNames())
                             .isEmpty();
                     CommandRun checked = lab.run("restore-stream", bad.toString(), "--check");
                     assertThat(checked.code()).as(damage + ": " + checked).isEqualTo(1);
-                    assertThat(checked.err().lines()).hasSize(1).allMatch(l -> l.contains("orders` cannot be used. "));
-                    assertThat(checked.out().lines()).hasSize(2).allMatch(l -> l.contains(": complete, "));
+                    assertThat(checked.err().lines()).hasSize(1).allMatch(l -> l.contains("orders`"));
+                    assertThat(checked.out().lines()).hasSize(2).noneMatch(l -> l.contains("orders"));
                 }
             }
             lab.runOk("restore-stream", good.toString(), "--topology", lab.topology());
@@ -189,6 +191,7 @@ final class BackupIT {
 
     /** A killed run leaves no partial backup in place, and the next run skips the streams that are done. */
     @Test
+    @Tag("long")
     void aKilledBackupResumesWithoutLeavingAPartialOne(@TempDir Path home) throws Exception {
         try (var lab = BackupLab.up(home, "2.12.15", PORTS, "");
                 var client = lab.client()) {
@@ -211,11 +214,14 @@ final class BackupIT {
             assertThat(lab.run("restore-stream", out.toString(), "--stream", "large", "--check")
                             .code())
                     .isEqualTo(1);
-            CommandRun again = lab.runOk("backup", lab.topology(), "--out", out.toString());
-            assertThat(again.out()).contains("acc1 large: ").containsPattern("acc1 one: .*unchanged since");
+            JsonNode again = backUp(lab, out);
+            assertThat(Reports.find(again, "stream", "large").path("outcome").asText())
+                    .isEqualTo("made");
+            assertThat(Reports.find(again, "stream", "one").path("outcome").asText())
+                    .isEqualTo("unchanged");
             assertThat(out.resolve(".partial")).doesNotExist();
             CommandRun checked = lab.runOk("restore-stream", out.toString(), "--check");
-            assertThat(checked.out().lines()).hasSize(4).allMatch(l -> l.contains(": complete, "));
+            assertThat(checked.out().lines()).hasSize(4);
         }
     }
 
@@ -224,6 +230,7 @@ final class BackupIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.3"})
+    @Tag("long")
     void salvageRecoversMessagesFromTheStoreOfALostServer(String version, @TempDir Path home) throws Exception {
         try (var lab = BackupLab.up(home, version, PORTS, "");
                 var client = lab.client()) {
@@ -260,7 +267,7 @@ final class BackupIT {
             assertThat(salvaged.err()).contains("restore-stream " + out + " --replicas 3 --topology TOPOLOGY");
             assertThat(lab.run("restore-stream", out.toString(), "--tag", "gone:1", "--topology", lab.topology())
                             .err())
-                    .contains("no suitable peers", "Name other servers with `--tag`");
+                    .contains("no suitable peers", "`--tag`");
             lab.runOk("restore-stream", out.toString(), "--replicas", "3", "--topology", lab.topology());
 
             assertThat(listFiles(copy)).isEqualTo(before);

@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.Message;
@@ -75,15 +76,18 @@ final class BackupKindsIT {
             Map<String, StreamContents> before = readContents(client, backsUpMemoryStreams);
 
             String out = home.resolve("out").toString();
-            CommandRun backedUp = lab.run("backup", lab.topology(), "--out", out);
+            CommandRun backedUp = lab.run("backup", lab.topology(), "--out", out, "--format", "json");
             assertThat(backedUp.code()).as(backedUp.toString()).isEqualTo(backsUpMemoryStreams ? 0 : 3);
-            assertThat(backedUp.out().lines().filter(l -> l.startsWith("acc1 memory: ")))
-                    .singleElement()
-                    .asString()
-                    .contains(backsUpMemoryStreams ? "5 messages" : "cannot back up such streams");
+            JsonNode memory = Reports.find(backedUp.json().path("streams"), "stream", "memory");
+            if (backsUpMemoryStreams) {
+                assertThat(memory.path("messages").asInt()).isEqualTo(5);
+            } else {
+                assertThat(memory.path("outcome").asText()).isEqualTo("missing");
+                assertThat(memory.path("why").asText()).contains("2.15");
+            }
             deleteAllStreams(client);
             CommandRun restored = lab.runOk("restore-stream", out, "--topology", lab.topology());
-            assertThat(restored.err().contains("note: the stream `sourced` has `origin` as its source"))
+            assertThat(restored.err().lines().anyMatch(line -> line.contains("`sourced`") && line.contains("`origin`")))
                     .isEqualTo(copiesSourceAgain);
 
             await().atMost(TIMEOUT)

@@ -3,6 +3,8 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.status.ProblemKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +55,16 @@ final class ConnectedLabsIT {
         }
 
         runOk("lab", "kill", "TWO", "--lab", "TWO");
-        await().untilAsserted(() -> assertThat(status(one, "ONE").out().replaceAll("\\s+", " "))
-                .contains("3 of 6 members answer", "gateway connection to the cluster `TWO`", "stretchc plan --lost ")
-                .doesNotContain("nats stream rm"));
+        await().untilAsserted(() -> {
+            JsonNode meta = status(one, "ONE").path("meta");
+            assertThat(meta.path("live").asInt()).isEqualTo(3);
+            assertThat(meta.path("size").asInt()).isEqualTo(6);
+            var metrics = new StatusMetrics(stretchc("status", one, "--lab", "ONE", "--format", "openmetrics"));
+            assertThat(metrics.count(ProblemKind.LINK_LOST)).isPositive();
+            assertThat(stretchc("status", one, "--lab", "ONE").unwrappedOut())
+                    .contains("`TWO`", "stretchc plan --lost ")
+                    .doesNotContain("nats stream rm");
+        });
         assertThat(stretchc("plan", one, "--lab", "ONE").code()).isEqualTo(4);
 
         runOk("lab", "start", "TWO", "--lab", "TWO");
@@ -65,15 +74,20 @@ final class ConnectedLabsIT {
 
     /** Waits until the lab is healthy, has nothing to plan, and reports only its own stream. */
     private void awaitHealthy(String topology, String lab) {
-        await().untilAsserted(() ->
-                assertThat(status(topology, lab).out()).contains(lab + "  healthy: 3 of 3 servers answer", "1 seen"));
+        await().untilAsserted(() -> {
+            JsonNode status = status(topology, lab);
+            assertThat(status.path("cluster").asText()).isEqualTo(lab);
+            assertThat(status.path("state").asText()).as("%s", status).isEqualTo("healthy");
+            assertThat(Reports.reachableServers(status)).hasSize(3);
+            assertThat(status.path("streams").asInt()).isEqualTo(1);
+        });
         await().untilAsserted(() ->
                 assertThat(stretchc("verify", topology, "--lab", lab).code()).isZero());
-        assertThat(stretchc("plan", topology, "--lab", lab).err()).contains("Nothing to do");
+        Reports.assertNothingPlanned(stretchc("plan", topology, "--lab", lab));
     }
 
-    private CommandRun status(String topology, String lab) {
-        return stretchc("status", topology, "--lab", lab);
+    private JsonNode status(String topology, String lab) {
+        return stretchc("status", topology, "--lab", lab, "--format", "json").json();
     }
 
     private void runOk(String... arguments) {

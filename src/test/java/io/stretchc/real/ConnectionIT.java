@@ -14,13 +14,18 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.TlsFiles;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +76,7 @@ final class ConnectionIT {
 
             assertThat(refused.code()).isEqualTo(6);
             assertThat(refused.err())
-                    .contains("for `n1.example.com`, not for `127.0.0.1`", "--tls-name n1.example.com")
+                    .contains("`n1.example.com`", "`127.0.0.1`", "--tls-name n1.example.com")
                     .doesNotContain("right@");
             assertThat(n1.log()).doesNotContain("stretchc");
             assertThat(observe("tls://sys:right@127.0.0.1:24511", "--tls-name", "n1.example.com")
@@ -89,7 +94,16 @@ final class ConnectionIT {
 
             assertThat(n1.isAlive()).isTrue();
             assertThat(refused.code()).isEqualTo(6);
-            assertThat(refused.err()).contains("certificate has expired, at ");
+            assertThat(refused.err())
+                    .contains(readExpiry(home.resolve("tls/n1.crt")).toString());
+        }
+    }
+
+    private static Instant readExpiry(Path file) throws IOException, CertificateException {
+        try (InputStream in = Files.newInputStream(file)) {
+            var certificate =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return certificate.getNotAfter().toInstant();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mirror and a sourcing stream are scaled up while a client writes to their origin. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class CopyingStreamIT {
     private static final int PORTS = 23_900;
     private static final String ORIGIN =

@@ -6,23 +6,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs {@code stretchc drill} under load: the loss and failback of a site with each technique for regaining the quorum,
- * and every other scenario on at least one version.
+ * and other losses of servers. {@link MaintenanceDrillIT} has the remaining scenarios.
  */
 final class DrillIT {
     private static final int FIRST_PORT = 17_500;
@@ -51,7 +47,7 @@ final class DrillIT {
     }
 
     private void assertRecoveryDrillPasses(String version, String technique) throws Exception {
-        JsonNode report = runDrill("recover", version);
+        JsonNode report = new DrillRunner(home, FIRST_PORT).run("recover", version);
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("technique").asText()).isEqualTo(technique);
@@ -62,7 +58,7 @@ final class DrillIT {
                 .hasSize(5)
                 .allSatisfy(s -> assertThat(s.path("acked").asLong()).isGreaterThan(50));
         assertThat(Files.readString(home.resolve("out/report.html"), StandardCharsets.UTF_8))
-                .contains("passed", "What clients waited for");
+                .contains("passed", "<svg class=\"chart\"");
     }
 
     /**
@@ -76,8 +72,9 @@ final class DrillIT {
     void plansFinishInOneAttemptBetweenDistantSites(String scenario, String version, int plans) throws Exception {
         NetworkAssumptions.assumeDistance();
 
-        JsonNode report =
-                runDrill(scenario, version, List.of("--netns", "--delay", "40ms", "--jitter", "5ms", "--rate", "200"));
+        JsonNode report = new DrillRunner(home, FIRST_PORT)
+                .runWithOptions(
+                        scenario, version, List.of("--netns", "--delay", "40ms", "--jitter", "5ms", "--rate", "200"));
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
@@ -91,7 +88,7 @@ final class DrillIT {
     @CsvSource({"2.9.10", "2.15.1"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRebuiltUnderItsOldNames(String version) throws Exception {
-        JsonNode report = runDrill("same-names", version);
+        JsonNode report = new DrillRunner(home, FIRST_PORT).run("same-names", version);
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
@@ -99,51 +96,10 @@ final class DrillIT {
     }
 
     @Tag("long")
-    @ParameterizedTest
-    @CsvSource({
-        "fallback, 2.10.27, 2",
-        "replace, 2.15.1, 1",
-        "readmit, 2.10.27, 1",
-        "purge, 2.12.15, 1",
-        "upgrade, 2.12.15, 1",
-        "evacuate, 2.10.27, 2",
-        "evacuate, 2.15.1, 2",
-        "shrink, 2.12.15, 2",
-        "retag, 2.12.15, 1",
-        "move-site, 2.10.27, 1",
-        "third-site, 2.12.15, 1",
-        "rename, 2.12.15, 1",
-        "scaled-down, 2.15.1, 1",
-        "rollback, 2.12.15, 1",
-        "rotate-ca, 2.12.15, 3"
-    })
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void aMaintenanceDrillLosesNoAcknowledgedMessage(String scenario, String version, int plans) throws Exception {
-        assertDrillLosesNothing(scenario, version, plans);
-    }
-
-    private void assertDrillLosesNothing(String scenario, String version, int plans) throws Exception {
-        JsonNode report = runDrill(scenario, version);
-
-        assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
-        assertThat(report.path("technique").asText()).isEqualTo("none needed");
-        assertThat(report.path("rpo").path("lost").asLong(-1)).isZero();
-        assertThat(report.path("applied")).hasSize(plans);
-    }
-
-    @Tag("long")
-    @Test
-    @EnabledIf("io.stretchc.lab.process.Lab#canFill")
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void aServerWithAFullDiskKeepsItsStore() throws Exception {
-        assertDrillLosesNothing("disk-full", "2.10.27", 1);
-    }
-
-    @Tag("long")
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aStreamWithFiveReplicasRegainsThemAfterASiteLoss() throws Exception {
-        JsonNode report = runDrill("five-replicas", "2.15.1");
+        JsonNode report = new DrillRunner(home, FIRST_PORT).run("five-replicas", "2.15.1");
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
@@ -156,39 +112,11 @@ final class DrillIT {
     @CsvSource({"2.12.15", "2.15.1"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void lostServersOfBothSitesAreRecovered(String version) throws Exception {
-        JsonNode report = runDrill("recover", version, "--lost", "emea_1,us_1");
+        JsonNode report = new DrillRunner(home, FIRST_PORT).run("recover", version, "--lost", "emea_1,us_1");
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("technique").asText()).isEqualTo("none needed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
         assertThat(report.path("applied")).hasSize(2);
-    }
-
-    private JsonNode runDrill(String scenario, String version, String... more) throws Exception {
-        var arguments = new ArrayList<>(List.of("--ports", Integer.toString(FIRST_PORT), "--rate", "50"));
-        arguments.addAll(List.of(more));
-        return runDrill(scenario, version, arguments);
-    }
-
-    private JsonNode runDrill(String scenario, String version, List<String> more) throws Exception {
-        Map<String, String> environment = new TreeMap<>(System.getenv());
-        environment.put("STRETCHC_STATE", home.toString());
-        var arguments = new ArrayList<>(List.of(
-                "drill",
-                "topologies/stretch.yaml",
-                "--scenario",
-                scenario,
-                "--server-version",
-                version,
-                "--out",
-                home.resolve("out").toString(),
-                "--format",
-                "json"));
-        arguments.addAll(more);
-        CommandRun drill = CommandRun.run(environment, arguments.toArray(String[]::new));
-        assertThat(drill.code()).as(drill.err() + drill.out()).isZero();
-        assertThat(Files.readString(home.resolve("out/junit.xml"), StandardCharsets.UTF_8))
-                .doesNotContain("<failure");
-        return SystemView.parseJson(drill.out());
     }
 }

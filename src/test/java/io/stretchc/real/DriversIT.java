@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Recovers a cluster that is not a lab. The topology's {@code lifecycle} starts and stops servers, and copies stores.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class DriversIT {
     private static final List<String> SERVERS = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
     private static final String START_SCRIPT = """
@@ -48,7 +49,6 @@ final class DriversIT {
 
     /** On 2.12.15 the plan starts stand-ins, which keep running. */
     @Test
-    @Tag("long")
     void theCommandDriverRecoversFromASiteLoss(@TempDir Path home) throws Exception {
         Path start = writeScript(home.resolve("start it"), START_SCRIPT.formatted(Binaries.of("2.12.15")));
         Path stop = writeScript(home.resolve("stop"), STOP_SCRIPT);

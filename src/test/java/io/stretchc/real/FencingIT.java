@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,10 @@ final class FencingIT {
     private static final Map<String, String> ENVIRONMENT = Map.of("FENCING_PASSWORD", "a-secret");
     private static final List<String> US = List.of("us_1", "us_2", "us_3");
     private static final String SURVIVOR_URL = "nats://127.0.0.1:19501";
+
+    /** The command that the advice for a split-brain names. */
+    private static final String SALVAGE = "stretchc salvage";
+
     private static final String TOPOLOGY = """
             format: 1
             cluster: { name: FENCE, server_version: "2.12.15", unique_tag: "unique:" }
@@ -50,6 +55,7 @@ final class FencingIT {
     private Path home = Path.of("");
 
     @Test
+    @Tag("long")
     void aLostSiteStaysStoppedAndIsReportedIfSomeoneStartsIt() throws Exception {
         Path compiled = compile(TOPOLOGY);
         try (var cluster = RealCluster.boot(Binaries.of("2.12.15"), compiled, home, ENVIRONMENT);
@@ -59,20 +65,21 @@ final class FencingIT {
             cluster.awaitMetaGroup(view, List.of("eu_1", "eu_2", "us_1", "us_2", "us_3"));
 
             cluster.kill("us_1");
-            await().untilAsserted(() -> assertBoot(0, "yes: `us_1` may start", "servers/us_1.conf"));
+            await().untilAsserted(() -> assertBoot(0, "`us_1`", "servers/us_1.conf"));
 
             cluster.kill("us_2");
             cluster.kill("us_3");
-            await().untilAsserted(() -> assertBoot(3, "Its site may have been declared lost", "servers/us_1.conf"));
+            await().untilAsserted(() -> assertBoot(3, "`us_1`", "servers/us_1.conf"));
 
             cluster.start("stand-ins/us_2.conf");
-            await().untilAsserted(() ->
-                    assertBoot(noRetryExitCode(), "a stand-in is running for `us_2`", "servers/us_1.conf"));
+            await().untilAsserted(() -> assertBoot(noRetryExitCode(), "`us_2`", "servers/us_1.conf"));
 
             cluster.start("stand-ins/us_1.conf");
             cluster.start("stand-ins/us_3.conf");
             cluster.awaitLeaderAmong(view, List.of("eu_1", "eu_2"));
-            assertBoot(noRetryExitCode(), "A stand-in is running under its name", "servers/us_1.conf");
+            assertThat(assertBoot(noRetryExitCode(), "`us_1`", "servers/us_1.conf"))
+                    .as("its own stand-in is the reason")
+                    .doesNotContain("`us_2`", "`us_3`", "`eu_1`", "`eu_2`");
 
             await().untilAsserted(() ->
                     assertThat(run("plan", "-o", home + "/restore.yaml").code()).isZero());
@@ -84,16 +91,16 @@ final class FencingIT {
 
             cluster.kill("eu_2");
             cluster.kill("us_2");
-            await().untilAsserted(() -> assertBoot(0, "yes: `eu_2` may start", "servers/eu_2.conf"));
-            await().untilAsserted(() -> assertBoot(0, "yes: `us_2` may start", "stand-ins/us_2.conf"));
+            await().untilAsserted(() -> assertBoot(0, "`eu_2`", "servers/eu_2.conf"));
+            await().untilAsserted(() -> assertBoot(0, "`us_2`", "stand-ins/us_2.conf"));
         }
-        assertBoot(6, "stays stopped, because its membership cannot be checked", "servers/eu_1.conf");
+        assertBoot(6, "`eu_1`", "servers/eu_1.conf");
     }
 
     @Test
     void aServerWithoutAStoreStartsOnlyIfTheTopologyOptsOut() throws IOException {
         compile(TOPOLOGY);
-        assertBoot(noRetryExitCode(), "has no Raft state", "servers/us_1.conf");
+        assertBoot(noRetryExitCode(), home + "/us_1", "servers/us_1.conf");
 
         compile(TOPOLOGY.replace("name: FENCE,", "name: FENCE, fencing: false,"));
         assertBoot(0, "`fencing: false`", "servers/us_1.conf");
@@ -104,6 +111,7 @@ final class FencingIT {
             JsonNode status =
                     SystemView.parseJson(run("status", "--format", "json").out());
             assertThat(status.path("state").asText()).isEqualTo("split");
+            assertThat(Reports.texts(status.path("next"), "kind")).containsExactly("check_again");
             assertThat(status.path("split_brain").path("sides")).hasSize(2).allSatisfy(side -> {
                 assertThat(side.path("meta_leader").isTextual()).isTrue();
                 assertThat(side.path("servers")).hasSize(side.path("lost").asBoolean() ? 3 : 5);
@@ -111,20 +119,18 @@ final class FencingIT {
         });
         CommandRun status = run("status", "--exit-code", "--server", SURVIVOR_URL);
         assertThat(status.code()).isEqualTo(3);
-        assertThat(status.out())
-                .contains("split-brain", "First stop `us_1` (host `127.0.0.1`", "copy their stores")
-                .doesNotContain("Repair the link");
+        assertThat(status.unwrappedOut()).contains("`us_1`", "`127.0.0.1`", SALVAGE);
         assertThat(run("status", "--format", "openmetrics").out())
                 .contains("stretchc_cluster_state{cluster=\"FENCE\",state=\"split\"} 1");
 
         CommandRun plan = run("plan", "--server", SURVIVOR_URL);
         assertThat(plan.code()).isEqualTo(4);
-        assertThat(plan.err()).contains("refused: Split-brain", "Do not repair the link yet");
+        assertThat(plan.err()).contains("`us_1`", SALVAGE);
 
         CommandRun apply =
                 CommandRun.run(ENVIRONMENT, "apply", home + "/restore.yaml", "--dry-run", "--server", SURVIVOR_URL);
         assertThat(apply.code()).isEqualTo(4);
-        assertThat(apply.err()).contains("Split-brain");
+        assertThat(apply.err()).contains("`us_1`", SALVAGE);
     }
 
     /**
@@ -144,8 +150,13 @@ final class FencingIT {
         return apart;
     }
 
-    /** Runs the unit's command, with the files of this test in place of those in {@code /etc/nats}. */
-    private void assertBoot(int code, String reason, String config) throws IOException {
+    /**
+     * Runs the unit's command, with the files of this test in place of those in {@code /etc/nats}.
+     *
+     * @param named a value that the answer must name
+     * @return the answer
+     */
+    private String assertBoot(int code, String named, String config) throws IOException {
         String[] arguments = Stream.of(readUnitSetting("ExecStart").split(" "))
                 .dropWhile(word -> !word.equals("stretchc"))
                 .skip(1)
@@ -153,8 +164,9 @@ final class FencingIT {
                 .map(word -> word.replace("/etc/nats", home.toString()))
                 .toArray(String[]::new);
         CommandRun check = CommandRun.run(ENVIRONMENT, arguments);
-        assertThat(check.out()).as(check.toString()).contains(reason);
-        assertThat(check.code()).isEqualTo(code);
+        assertThat(check.out()).as(check.toString()).contains(named);
+        assertThat(check.code()).as(check.toString()).isEqualTo(code);
+        return check.out();
     }
 
     /** The exit code after which the unit stops retrying. */

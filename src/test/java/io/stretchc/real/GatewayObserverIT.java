@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Observes two clusters that gateways link, over TLS and with an nkey. They are one meta group and give one snapshot.
  */
 @ExtendWith(FixedPorts.class)
+@Tag("long")
 final class GatewayObserverIT {
     @Test
     void linkedClustersAreOneMetaGroupAndNotASecondCluster(@TempDir Path home) throws Exception {
@@ -51,7 +53,9 @@ final class GatewayObserverIT {
                     "status",
                     home.resolve("production.yaml").toString(),
                     "--snapshot",
-                    file.toString());
+                    file.toString(),
+                    "--format",
+                    "json");
             CommandRun purge = CommandRun.run(
                     Map.of("HOME", home.toString()),
                     "plan",
@@ -60,9 +64,13 @@ final class GatewayObserverIT {
                     "--snapshot",
                     file.toString());
 
-            assertThat(status.out()).contains("8 of 8 members answer").doesNotContain("apac_1 ");
+            assertThat(status.json().at("/meta/live").asInt()).isEqualTo(8);
+            assertThat(status.json().at("/meta/size").asInt()).isEqualTo(8);
+            assertThat(Reports.texts(status.json().path("servers"), "name"))
+                    .contains("east_1")
+                    .doesNotContain("apac_1");
             assertThat(status.err()).contains("`PROD-APAC`");
-            assertThat(purge.err()).contains("Nothing to do");
+            Reports.assertNothingPlanned(purge);
         }
     }
 

@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.stretchc.cluster.status.ProblemKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ final class HostsIT {
             String before = findPid("127.0.1.1", "eu_1");
             assertThat(CommandRun.run(environment, "plan", "converge", topology.toString())
                             .err())
-                    .contains("The topology does not say how to reach `us_2`", "`--from OLD`");
+                    .contains("`us_2`", "`--from OLD`");
             assertThat(plan("change", topology, "converge", "--from", old.toString()))
                     .isZero();
             apply("change");
@@ -132,11 +133,14 @@ final class HostsIT {
 
             Files.delete(home.resolve("hosts/127.0.2.1/off"));
             runOnHosts("ssh", "127.0.2.1", "sudo systemctl start nats-server@us_1");
-            await().atMost(Duration.ofSeconds(60))
-                    .untilAsserted(() -> assertThat(CommandRun.run(environment, "status", topology.toString())
-                                    .out()
-                                    .replaceAll("\\s+", " "))
-                            .contains("Stop the one that started last", "`us_1` on the host `127.0.2.1`"));
+            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+                var metrics = new StatusMetrics(
+                        CommandRun.run(environment, "status", topology.toString(), "--format", "openmetrics"));
+                assertThat(metrics.count(ProblemKind.DUPLICATE_SERVER)).isPositive();
+                assertThat(CommandRun.run(environment, "status", topology.toString())
+                                .out())
+                        .contains("`us_1`", "`127.0.2.1`");
+            });
         } finally {
             findProcesses("").forEach(ProcessHandle::destroyForcibly);
         }
@@ -304,6 +308,7 @@ final class HostsIT {
                 .code();
     }
 
+    /** Applies a plan. Nobody performs manual steps, so one of them would time out. */
     private void apply(String name, String... options) throws IOException {
         Path plan = home.resolve(name);
         String id = PlanFiles.readId(plan);
@@ -314,7 +319,6 @@ final class HostsIT {
                                 Stream.of(options))
                         .toArray(String[]::new));
         assertThat(applied.code()).as(applied.toString()).isZero();
-        assertThat(applied.err()).doesNotContain("by hand");
     }
 
     private void runOnHosts(String... words) throws IOException, InterruptedException {

@@ -16,12 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Opens the HTML pages in a real browser: they cause no errors, load nothing external, and fit the screen of a phone.
  */
+@Tag("long")
 final class HtmlBrowserIT {
     private static final Path SCREENSHOTS = Path.of("target/pictures");
 

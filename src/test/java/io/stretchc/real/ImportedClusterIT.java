@@ -102,15 +102,17 @@ final class ImportedClusterIT {
             runOk(environment, "observe", topology, "-o", home.resolve("seen.json"));
             runOk(environment, "status", topology);
             assertThat(importSitesFromServers(environment)).isEqualTo(sitesBlock(Files.readString(topology)));
-            assertThat(verify(environment, topology)).contains("holds   IV108");
+            assertThat(verify(environment, topology).holding()).contains("IV108");
             Path changed = home.resolve("changed.yaml");
             Files.writeString(
                     changed,
                     Files.readString(topology)
                             .replace("\ndefaults:\n", "\ndefaults:\n  limits: { max_payload: 2MB }\n"));
-            assertThat(verify(environment, changed)).contains("broken  IV108", "`max_payload`");
-            assertThat(runWithoutAppPassword(environment, "drift", changed)).contains("max_payload");
-            assertThat(runWithoutAppPassword(environment, "diff", home.resolve("seen.json"), changed))
+            assertThat(verify(environment, changed).evidence("IV108")).contains("`max_payload`");
+            assertThat(runWithoutAppPassword(environment, "drift", changed).out())
+                    .contains("max_payload");
+            assertThat(runWithoutAppPassword(environment, "diff", home.resolve("seen.json"), changed)
+                            .out())
                     .contains("max_payload");
 
             String lost = findReplicaServers(client).containsAll(List.of("us_1", "us_2")) ? "eu" : "us";
@@ -147,22 +149,22 @@ final class ImportedClusterIT {
         assertThat(result.code()).as(result.toString()).isEqualTo(3);
         assertThat(result.out()).contains("{ name: orders, account: \"$G\", replicas: 3, subjects: [");
         assertThat(result.err())
-                .contains(
-                        "users with their permissions", "login of routes", "mean the same as what the servers report");
+                .contains("accounts", "defaults.extra.cluster")
+                .as("a difference between the compiled and the running configurations")
+                .doesNotContain("fix:");
         return sitesBlock(result.out());
     }
 
-    private static String verify(Map<String, String> environment, Path topology) {
-        return runWithoutAppPassword(environment, "verify", topology);
+    private static VerifyReport verify(Map<String, String> environment, Path topology) {
+        return new VerifyReport(runWithoutAppPassword(environment, "verify", topology, "--format", "json"));
     }
 
-    /** Runs a command without the password of the application user, and returns its output. */
-    private static String runWithoutAppPassword(Map<String, String> environment, Object... arguments) {
+    /** Runs a command without the password of the application user. */
+    private static CommandRun runWithoutAppPassword(Map<String, String> environment, Object... arguments) {
         var reduced = new TreeMap<>(environment);
         reduced.remove("APP_PASSWORD");
         return CommandRun.run(
-                        reduced, Stream.of(arguments).map(Object::toString).toArray(String[]::new))
-                .out();
+                reduced, Stream.of(arguments).map(Object::toString).toArray(String[]::new));
     }
 
     private static String sitesBlock(String topology) {

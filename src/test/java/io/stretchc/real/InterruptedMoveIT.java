@@ -86,7 +86,7 @@ final class InterruptedMoveIT {
             assertThat(applied.code()).as(applied.toString()).isZero();
             assertThat(lab.metaPeers()).containsExactlyElementsOf(members);
             assertThat(lab.lastSequences()).containsExactly(lab.messages(), lab.messages(), lab.messages());
-            assertThat(lab.audit().out()).startsWith("0 acknowledged messages are lost");
+            Reports.assertNoMessageLost(lab.audit());
         }
     }
 

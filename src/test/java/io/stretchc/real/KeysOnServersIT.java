@@ -86,6 +86,7 @@ final class KeysOnServersIT {
         var values = new LinkedHashMap<Probe, Map<String, List<String>>>();
         for (String version : VERSIONS) {
             try (var running = new RunningClusters(version, Files.createDirectory(home.resolve(version)))) {
+                running.start();
                 for (Probe probe : probes) {
                     values.computeIfAbsent(probe, p -> new LinkedHashMap<>())
                             .computeIfAbsent(running.readValue(probe), v -> new ArrayList<>())
@@ -129,6 +130,7 @@ final class KeysOnServersIT {
 
     /** All test clusters, running one version. */
     private static final class RunningClusters implements AutoCloseable {
+        private final String version;
         private final Path home;
         private final Certificates certificates;
         private final boolean supportsTlsFirst;
@@ -136,6 +138,7 @@ final class KeysOnServersIT {
         private final List<RealCluster> clusters = new ArrayList<>();
 
         RunningClusters(String version, Path home) throws Exception {
+            this.version = version;
             this.home = home;
             this.supportsTlsFirst = !version.startsWith("2.9.");
             this.certificates = Certificates.createAuthority(home.resolve("tls"));
@@ -145,6 +148,10 @@ final class KeysOnServersIT {
             this.http = HttpClient.newBuilder()
                     .sslContext(certificates.trustingContext())
                     .build();
+        }
+
+        /** Compiles the topologies, starts their servers, and waits until they are connected. */
+        void start() throws Exception {
             NKey system = NKey.createAccount(null);
             NKey shop = NKey.createAccount(null);
             Path out = home.resolve("out");
@@ -173,6 +180,7 @@ final class KeysOnServersIT {
             awaitReported("a_1 leafz", "/leafs/0");
             awaitReported("a_1 routez", "/routes/0");
             awaitReported("a_1 gatewayz", "/outbound_gateways/OTHER/connection");
+            awaitMetaLeaderInHub();
             awaitReported("login app@21201 $JS.API.INFO", "/limits");
         }
 
@@ -181,6 +189,21 @@ final class KeysOnServersIT {
                             .orElseThrow()
                             .compareTo(ServerVersion.parse(line.group(1)).orElseThrow())
                     >= 0;
+        }
+
+        /**
+         * Makes meta leaders step down until one is in the hub. The gateway joins both clusters in one meta group, and
+         * only its leader answers {@code $JS.API.INFO}. {@code o_1} does not know the account of the hub's users, and
+         * ignores their requests.
+         */
+        private void awaitMetaLeaderInHub() {
+            await("a meta leader in the hub").until(() -> {
+                String leader = readValue(new Probe("", "a_1 jsz", "/meta_cluster/leader"));
+                if (leader.equals("o_1")) {
+                    requestAs("admin@21201", "$JS.API.META.LEADER.STEPDOWN", "");
+                }
+                return leader.equals("a_1") || leader.equals("b_1");
+            });
         }
 
         private void awaitReported(String place, String pointer) {

@@ -1,9 +1,11 @@
 package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ProblemKind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,10 +15,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The {@code lab} commands: starting a topology as local servers, injecting faults, and cleaning up. */
 final class LabIT {
     private static final String STRETCH = "topologies/stretch.yaml";
+    private static final String DECLARED_VERSION = "2.10.27";
     private static final int FIRST_PORT = 19_000;
+    private static final Pattern SERVER_NAME = Pattern.compile("(emea|us)_\\d");
 
     @TempDir
     private Path home = Path.of("");
@@ -44,6 +51,28 @@ final class LabIT {
                 .toArray(String[]::new));
     }
 
+    private ClusterSnapshot observe() throws IOException {
+        return stretchc("observe", STRETCH).snapshot();
+    }
+
+    /** Asserts that a command has succeeded, and names exactly the servers that it changed. */
+    private static void assertChanged(CommandRun run, String... servers) {
+        assertThat(run.code()).as(run.toString()).isZero();
+        assertThat(SERVER_NAME.matcher(run.out()).results().map(MatchResult::group))
+                .containsExactly(servers);
+    }
+
+    /** Asserts that {@code lab down} has succeeded, and reports this number of processes. */
+    private static void assertEnded(CommandRun down, int processes) {
+        assertThat(down.code()).as(down.toString()).isZero();
+        assertThat(down.out()).containsPattern("\\b" + processes + "\\b");
+    }
+
+    private static void assertFails(CommandRun run, int code, String... named) {
+        assertThat(run.code()).as(run.toString()).isEqualTo(code);
+        assertThat(run.err()).contains(named);
+    }
+
     @AfterEach
     void killServers() {
         processes().forEach(ProcessHandle::destroyForcibly);
@@ -58,30 +87,26 @@ final class LabIT {
     void aLabStartsLosesASiteRestartsItAndShutsDownCleanly(String version) throws Exception {
         CommandRun up = up("--server-version", version);
         assertThat(up.code()).as(up.err()).isZero();
-        assertThat(up.err()).contains("ready, in ");
-        assertThat(up.out()).contains("us_3    server  us    " + version);
+
+        assertThat(up.out()).containsPattern("us_3 .* " + version);
         assertThat(processes()).hasSize(6);
         // A new leader may step down once more in its first seconds.
-        await().untilAsserted(() -> assertThat(stretchc("observe", STRETCH).err())
-                .contains("6 servers, meta leader", "of 6 members, 1 stream (1 with a leader), 0 gaps"));
+        await().untilAsserted(() -> ObservedCluster.assertComplete(observe(), 1));
+        if (!version.equals(DECLARED_VERSION)) {
+            assertThat(stretchc("drift", STRETCH).err()).contains(version, DECLARED_VERSION);
+        }
 
-        assertThat(stretchc("drift", STRETCH).err().contains("This command assumes " + version))
-                .isEqualTo(!version.equals("2.10.27")); // The version that the topology declares.
-
-        assertThat(lab("kill", "us").out()).isEqualTo("killed: us_1, us_2, us_3\n");
+        assertChanged(lab("kill", "us"), "us_1", "us_2", "us_3");
         assertThat(processes()).hasSize(3);
-        assertThat(stretchc("observe", STRETCH).err()).contains("did not answer: `us_1`, `us_2`, `us_3`");
-        assertThat(lab("kill", "us").out()).isEqualTo("none of them was running\n");
+        assertThat(stretchc("observe", STRETCH).err()).contains("`us_1`", "`us_2`", "`us_3`");
+        assertChanged(lab("kill", "us"));
 
-        CommandRun start = lab("start", "us");
-        assertThat(start.code()).as(start.err()).isZero();
-        assertThat(start.out()).isEqualTo("started: us_1, us_2, us_3\n");
+        assertChanged(lab("start", "us"), "us_1", "us_2", "us_3");
         // A leader that briefly lost its followers may step down although they are back.
-        await().untilAsserted(() ->
-                assertThat(stretchc("observe", STRETCH).err()).contains("1 stream (1 with a leader), 0 gaps"));
+        await().untilAsserted(() -> ObservedCluster.assertComplete(observe(), 1));
 
         assertThat(up("--server-version", version).code()).isZero();
-        assertThat(lab("down").out()).isEqualTo("lab STRETCH: 6 processes ended, everything deleted\n");
+        assertEnded(lab("down"), 6);
         assertThat(processes()).isEmpty();
         assertThat(home.resolve("lab/STRETCH")).doesNotExist();
         for (int port = FIRST_PORT; port < FIRST_PORT + 30; port++) {
@@ -99,42 +124,42 @@ final class LabIT {
     }
 
     @Test
+    @Tag("long")
     void aSiteCanRunAVersionOfItsOwn() {
         CommandRun up = up("--server-version", "2.10.27", "--server-version", "us=2.15.1", "--no-streams");
         assertThat(up.code()).as(up.err()).isZero();
-        assertThat(up.out()).contains("emea_1  server  emea  2.10.27", "us_1    server  us    2.15.1");
-        assertThat(stretchc("observe", STRETCH).err()).contains("different versions: `2.10.27`, `2.15.1`.");
+        assertThat(up.out()).containsPattern("emea_1 .* 2.10.27").containsPattern("us_1 .* 2.15.1");
+        assertThat(stretchc("observe", STRETCH).err()).contains("`2.10.27`", "`2.15.1`");
         assertThat(lab("down").code()).isZero();
     }
 
     @Test
-    void anArbiterStartsButAStandInIsRefusedWhileItsServerRuns() {
+    @Tag("long")
+    void anArbiterStartsButAStandInIsRefusedWhileItsServerRuns() throws IOException {
         assertThat(up("--no-streams").code()).isZero();
-        assertThat(lab("run", "arbiter", "emea_4").out()).isEqualTo("started: emea_4\n");
-        assertThat(stretchc("observe", STRETCH).err()).contains("7 servers");
+        assertChanged(lab("run", "arbiter", "emea_4"), "emea_4");
+        assertThat(observe().ownClusterServers()).hasSize(7);
 
-        CommandRun wrong = lab("run", "stand-in", "us_1");
-        assertThat(wrong.code()).isEqualTo(4);
-        assertThat(wrong.err()).contains("`us_1` runs");
+        assertFails(lab("run", "stand-in", "us_1"), 4, "`us_1`");
         assertThat(lab("run", "stand-in", "us_9").code()).isEqualTo(2);
         assertThat(lab("run", "arbiter", "emea_9").err())
-                .contains("it has `emea_4`, `emea_5`, `emea_6`, `us_4`, `us_5`, `us_6`.");
+                .contains("`emea_4`", "`emea_5`", "`emea_6`", "`us_4`", "`us_5`", "`us_6`");
         assertThat(lab("run", "witness", "emea_4").code()).isEqualTo(2);
 
         // Killing a site also kills its arbiters.
-        assertThat(lab("kill", "emea").out()).isEqualTo("killed: emea_1, emea_2, emea_3, emea_4\n");
+        assertChanged(lab("kill", "emea"), "emea_1", "emea_2", "emea_3", "emea_4");
         assertThat(lab("down").code()).isZero();
     }
 
     /** Skipped without the right to mount. */
     @Test
+    @Tag("long")
+    @EnabledIf("io.stretchc.lab.process.Lab#canFill")
     void aFullDiskDisablesJetStreamAndNothingIsLostOnceItIsFreed() {
         assertThat(up().code()).isZero();
-        assertThat(lab("fill", "us_1").err()).contains("Server `us_1` runs");
+        assertFails(lab("fill", "us_1"), 4, "stretchc lab kill us_1");
         assertThat(lab("kill", "us_1").code()).isZero();
-        CommandRun filled = lab("fill", "us_1");
-        assumeThat(filled.err()).doesNotContain("Mounting a disk needs Linux and the right to mount");
-        assertThat(filled.out()).isEqualTo("almost full: us_1\n");
+        assertChanged(lab("fill", "us_1"), "us_1");
 
         try {
             assertThat(lab("start", "us_1").code()).isZero();
@@ -157,7 +182,7 @@ final class LabIT {
             publishUntilJetStreamIsDisabled();
 
             assertThat(lab("kill", "us_1").code()).isZero();
-            assertThat(lab("fill", "--undo", "us_1").out()).isEqualTo("with room again: us_1\n");
+            assertChanged(lab("fill", "--undo", "us_1"), "us_1");
             CommandRun start = lab("start", "us_1");
             assertThat(start.code()).as(start.err()).isZero();
             assertThat(lab("audit", STRETCH, "--ledger", ledger).code()).isZero();
@@ -177,56 +202,61 @@ final class LabIT {
                 for (int i = 0; i < 16; i++) {
                     client.connection().publish("foo.ballast", new byte[32 * 1024]);
                 }
-                assertThat(stretchc("status", STRETCH).out()).contains("JetStream is off there", "make room");
+                var metrics = new StatusMetrics(stretchc("status", STRETCH, "--format", "openmetrics"));
+                assertThat(metrics.count(ProblemKind.JETSTREAM_OFF)).isEqualTo(1);
+                assertThat(stretchc("status", STRETCH).out())
+                        .as("the word to search the log for")
+                        .contains("`DISABLED`");
             });
         }
     }
 
     @Test
+    @Tag("long")
     void aStoreIsWipedOnlyWhileItsServerIsStopped() {
         assertThat(up().code()).isZero();
-        CommandRun refused = lab("wipe", "us_1");
-        assertThat(refused.code()).isEqualTo(4);
-        assertThat(refused.err()).contains("Server `us_1` runs", "stretchc lab kill us_1");
+        assertFails(lab("wipe", "us_1"), 4, "stretchc lab kill us_1");
         Path store = home.resolve("lab/STRETCH/stores/STRETCH/servers/us_1");
         assertThat(store).isDirectory();
 
         assertThat(lab("kill", "us_1").code()).isZero();
-        assertThat(lab("wipe", "us_1").out()).isEqualTo("wiped: us_1\n");
+        assertChanged(lab("wipe", "us_1"), "us_1");
         assertThat(store).doesNotExist();
         CommandRun start = lab("start", "us_1");
         assertThat(start.code()).as(start.err()).isZero();
-        assertThat(lab("stop", "us_1").out()).isEqualTo("stopped: us_1\n");
+        assertChanged(lab("stop", "us_1"), "us_1");
         assertThat(lab("logs", "us_1").out()).contains("== us_1 (server)");
         assertThat(lab("logs", "us_1", "--lines", "400").out()).contains("Entering lame duck mode");
     }
 
     @Test
+    @Tag("long")
     void twoLabsOfOneTopologyRunIndependently() {
         assertThat(up("--no-streams").code()).isZero();
         CommandRun taken = lab("up", STRETCH, "--name", "second", "--ports", "19010");
         assertThat(taken.code()).isEqualTo(4);
-        assertThat(taken.err()).contains("is used by another program", "--ports");
+        assertThat(taken.err()).contains("19010", "--ports");
         CommandRun other = up("--server-version", "2.12.15");
         assertThat(other.code()).isEqualTo(4);
-        assertThat(other.err()).contains("A lab `STRETCH` exists already", "stretchc lab down --lab STRETCH");
+        assertThat(other.err()).contains("`--name`", "stretchc lab down --lab STRETCH");
 
-        assertThat(lab("down", "--lab", "second").err()).contains("There is no lab `second`");
+        assertThat(lab("down", "--lab", "second").err()).contains("`second`");
         assertThat(lab("up", STRETCH, "--name", "second", "--ports", "19100", "--no-streams")
                         .code())
                 .isZero();
         CommandRun ambiguous = lab("kill", "us");
         assertThat(ambiguous.code()).isEqualTo(2);
-        assertThat(ambiguous.err()).contains("several labs, `STRETCH`, `second`", "--lab");
+        assertThat(ambiguous.err()).contains("`STRETCH`", "`second`", "--lab");
         assertThat(stretchc("observe", STRETCH).code()).isEqualTo(6);
         assertThat(stretchc("observe", STRETCH, "--lab", "second").code()).isZero();
         assertThat(lab("kill", "us", "--lab", "second").code()).isZero();
         assertThat(processes()).hasSize(9);
-        assertThat(lab("down", "--lab", "second").out()).contains("3 processes ended");
-        assertThat(lab("down").out()).contains("6 processes ended");
+        assertEnded(lab("down", "--lab", "second"), 3);
+        assertEnded(lab("down"), 6);
     }
 
     @Test
+    @Tag("long")
     void aLabWithDamagedStateCanBeShutDownAndDoesNotBlockOthers() throws IOException {
         assertThat(up("--no-streams").code()).isZero();
         assertThat(lab("up", STRETCH, "--name", "second", "--ports", "19100", "--no-streams")
@@ -234,35 +264,36 @@ final class LabIT {
                 .isZero();
         Files.writeString(home.resolve("lab/second/lab.json"), "{");
 
-        assertThat(lab("kill", "us_1").out()).isEqualTo("killed: us_1\n");
-        CommandRun status = lab("status");
-        assertThat(status.out()).contains("lab STRETCH: 5 servers run");
-        assertThat(status.err()).contains("is not usable", "stretchc lab down --lab second");
+        assertChanged(lab("kill", "us_1"), "us_1");
+        CommandRun status = lab("status", "--format", "json");
+        JsonNode intact = Reports.find(status.json().path("labs"), "name", "STRETCH");
+        assertThat(intact.path("servers"))
+                .filteredOn(server -> server.path("running").asBoolean())
+                .hasSize(5);
+        assertThat(status.err()).contains("lab.json", "stretchc lab down --lab second");
         assertThat(lab("up", STRETCH, "--name", "second", "--ports", "19100").code())
                 .isEqualTo(4);
-        assertThat(lab("down", "--lab", "second").out()).contains("6 processes ended, everything deleted");
+        assertEnded(lab("down", "--lab", "second"), 6);
 
         Files.delete(home.resolve("lab/STRETCH/lab.json"));
-        CommandRun orphans = up();
-        assertThat(orphans.code()).isEqualTo(4);
-        assertThat(orphans.err()).contains("Servers of a former lab `STRETCH` still run");
-        assertThat(lab("down", "--lab", "STRETCH").out()).contains("5 processes ended");
+        assertFails(up(), 4, "stretchc lab down --lab STRETCH");
+        assertEnded(lab("down", "--lab", "STRETCH"), 5);
         assertThat(processes()).isEmpty();
     }
 
     @Test
+    @Tag("long")
     void mistypedArgumentsStopNoServer() {
         assertThat(up("--no-streams").code()).isZero();
-        CommandRun down = lab("down", "nope.yaml");
-        assertThat(down.code()).isEqualTo(2);
-        assertThat(down.err()).contains("There is no topology `nope.yaml`.");
+        assertFails(lab("down", "nope.yaml"), 2, "`nope.yaml`");
         assertThat(lab("kill", "").code()).isEqualTo(2);
-        assertThat(lab("kill", STRETCH).err()).contains("No server or site was given.");
+        assertThat(lab("kill", STRETCH).code()).isEqualTo(2);
         assertThat(processes()).hasSize(6);
         assertThat(lab("down", STRETCH).code()).isZero();
     }
 
     @Test
+    @Tag("long")
     void startDoesNotWaitForServersThatWereKilled() {
         assertThat(up().code()).isZero();
         assertThat(lab("kill", "us,emea_2").code()).isZero();
@@ -275,13 +306,14 @@ final class LabIT {
 
     /** Only a nats-server that was started with the configuration belongs to the lab. */
     @Test
+    @Tag("long")
     void aProcessThatOnlyNamesAConfigurationIsLeftAlone() throws IOException {
         assertThat(up("--no-streams").code()).isZero();
         Path configuration = home.resolve("lab/STRETCH/configuration/STRETCH/servers/us_1.conf");
         Process reader = new ProcessBuilder("tail", "-f", "-c", "1", configuration.toString()).start();
         try {
             assertThat(lab("kill", "us_1").code()).isZero();
-            assertThat(lab("down").out()).contains("5 processes ended");
+            assertEnded(lab("down"), 5);
             assertThat(reader.isAlive()).isTrue();
         } finally {
             reader.destroyForcibly();
@@ -319,7 +351,7 @@ final class LabIT {
                         .replace("  http_base_path: /nats/dashboard", "  extra: { max_control_line: 9999999999 }"));
         CommandRun up = lab("up", topology.toString(), "--ports", "19200");
         assertThat(up.code()).isEqualTo(6);
-        assertThat(up.err()).contains("ended. The last lines of its log:", "max_control_line");
+        assertThat(up.err()).contains("max_control_line");
         assertThat(lab("down").code()).isZero();
     }
 }

@@ -24,7 +24,7 @@ final class LeafClusterIT {
     private static final Path OUT = Path.of("out/BACKBONE");
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = "2.15.1")
     void leafClustersHaveTheirOwnMetaGroupsAndPublishToTheHub(String version, @TempDir Path home) throws Exception {
         Path binary = Binaries.of(version);
         try (var hub = RealCluster.boot(binary, OUT, home);
@@ -58,7 +58,7 @@ final class LeafClusterIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = "2.12.15")
+    @ValueSource(strings = {"2.10.27", "2.12.15"})
     void leafClustersHaveTheirOwnMetaGroupsAndPublishToTheHubOnOtherVersions(String version, @TempDir Path home)
             throws Exception {
         leafClustersHaveTheirOwnMetaGroupsAndPublishToTheHub(version, home);

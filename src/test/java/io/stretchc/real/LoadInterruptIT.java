@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Interrupts {@code lab load} with SIGINT while it writes to an existing stream. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class LoadInterruptIT {
     private static final int PORTS = 184;
 
@@ -70,7 +72,7 @@ final class LoadInterruptIT {
                                     "--ledger",
                                     ledger.toString())
                             .err())
-                    .contains("exists already");
+                    .contains(ledger.getFileName().toString(), "--ledger");
         }
     }
 

@@ -12,11 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills and restarts a stream's leader under load, and audits the ledger. */
+@Tag("long")
 final class LoadUnderFaultsIT {
     private static final int PORTS = 285;
 
     @ParameterizedTest
-    @ValueSource(strings = "2.15.1")
+    @ValueSource(strings = {"2.10.27", "2.15.1"})
     void nothingIsLostWhenOneServerDiesAndReturns(String version, @TempDir Path home) throws Exception {
         Path ledger = home.resolve("ledger.jsonl");
         var lines = new LedgerLines(ledger);
@@ -73,12 +74,5 @@ final class LoadUnderFaultsIT {
                     .as("an election was felt")
                     .isGreaterThan(0.2);
         }
-    }
-
-    @Tag("long")
-    @ParameterizedTest
-    @ValueSource(strings = "2.10.27")
-    void nothingIsLostWhenOneServerDiesAndReturnsOnOlderVersions(String version, @TempDir Path home) throws Exception {
-        nothingIsLostWhenOneServerDiesAndReturns(version, home);
     }
 }

@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.api.ConsumerConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +55,9 @@ final class LostStreamIT {
                     backups.toString(),
                     "-o",
                     plan.toString());
-            assertThat(Files.readString(plan))
-                    .contains("It comes back from the backup of ", MESSAGES + " messages up to sequence " + MESSAGES);
+            JsonNode backup = PlanFiles.readLoss(plan, "usr3").path("backup");
+            assertThat(backup.path("messages").asInt()).isEqualTo(MESSAGES);
+            assertThat(backup.path("last_sequence").asInt()).isEqualTo(MESSAGES);
 
             assertMissingOrDamagedBackupIsRefused(lab, backups, plan);
             killApplyDuringRestore(lab, backups, plan, millis);
@@ -79,13 +81,13 @@ final class LostStreamIT {
                                 "--reason",
                                 "a test")
                         .err())
-                .contains("Name the directory of the backups with `--backups`");
+                .contains("`usr3`", "`--backups`");
         Path file = backups.resolve("monday/acc1/usr3/backup.json");
         String original = Files.readString(file);
         Files.writeString(file, original + " ");
         CommandRun refused = lab.run(applyArguments(plan, backups));
         assertThat(refused.code()).as(refused.toString()).isEqualTo(4);
-        assertThat(refused.err()).contains("usr3` cannot be used. ");
+        assertThat(refused.err()).contains("monday/acc1/usr3");
         Files.writeString(file, original);
     }
 

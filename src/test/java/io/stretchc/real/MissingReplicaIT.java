@@ -44,9 +44,9 @@ final class MissingReplicaIT {
                 var answer = client.connection().request("$JS.API.STREAM.PEER.REMOVE.foo", peer, Duration.ofSeconds(9));
                 assertThat(new String(answer.getData(), StandardCharsets.UTF_8)).contains("10075");
 
-                CommandRun done = lab.runOk("apply", plan, "--topology", changed, "--yes");
+                lab.runOk("apply", plan, "--topology", changed, "--yes");
 
-                assertThat(done.err()).contains("a stream lacks replicas, and no server takes the free place");
+                assertThat(Journal.ofPlan(Path.of(plan)).repairs()).contains("rescale_stream");
                 var group = Objects.requireNonNull(client.connection()
                         .jetStreamManagement()
                         .getStreamInfo("foo")

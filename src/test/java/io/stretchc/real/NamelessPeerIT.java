@@ -79,9 +79,8 @@ final class NamelessPeerIT {
                 assertThat(verified.code()).as(verified.toString()).isZero();
             });
             assertThat(lab.streamPeers("foo", LAB)).doesNotContain("zz_9", "").hasSize(3);
-            assertThat(lab.runOk("lab", "audit", topology, "--lab", LAB, "--ledger", ledger)
-                            .out())
-                    .startsWith("0 acknowledged messages are lost");
+            Reports.assertNoMessageLost(
+                    lab.runOk("lab", "audit", topology, "--lab", LAB, "--ledger", ledger, "--format", "json"));
             return Files.readString(Path.of(plan));
         }
     }
@@ -101,8 +100,10 @@ final class NamelessPeerIT {
             }
         }
         await().untilAsserted(() -> {
-            CommandRun verified = lab.run("verify", lab.topology(), "--lab", LAB);
-            assertThat(verified.out()).as(verified.toString()).contains("holds   IV203");
+            CommandRun verified = lab.run("verify", lab.topology(), "--lab", LAB, "--format", "json");
+            assertThat(new VerifyReport(verified).holding())
+                    .as(verified.toString())
+                    .contains("IV203");
         });
     }
 }

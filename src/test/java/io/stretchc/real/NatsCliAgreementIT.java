@@ -28,19 +28,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a snapshot field by field with what the nats CLI reports. Skipped without the nats CLI. */
+@Tag("long")
 final class NatsCliAgreementIT {
     private static final int PORTS = 162;
     private static final String URL = "nats://127.0.0.1:" + PORTS + "20";
 
-    @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15"})
-    void theSnapshotAgreesWithTheNatsCliOnOlderVersions(String version, @TempDir Path home) throws Exception {
-        theSnapshotAgreesWithTheNatsCli(version, home);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = "2.15.1")
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
     void theSnapshotAgreesWithTheNatsCli(String version, @TempDir Path home) throws Exception {
         var found = NatsCli.find();
         assumeTrue(found.isPresent(), "the nats CLI is not on this machine (STRETCHC_NATS_CLI, PATH)");

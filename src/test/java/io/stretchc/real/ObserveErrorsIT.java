@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.golden.GoldenFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,6 +32,8 @@ final class ObserveErrorsIT {
 
     @TempDir
     private Path home = Path.of("");
+
+    private final StringBuilder messages = new StringBuilder();
 
     private RealServer startServer(String name, int port, String more) throws IOException {
         Files.createDirectories(home.resolve("servers"));
@@ -69,11 +73,17 @@ final class ObserveErrorsIT {
         });
     }
 
-    private static void assertOneError(CommandRun run, int code, String... parts) {
+    /** Asserts that a run has failed with one message and without a secret, and keeps the message. */
+    private void assertOneError(CommandRun run, int code) {
         assertThat(run.code()).as(run.err()).isEqualTo(code);
         assertThat(run.err().lines().filter(l -> l.startsWith("stretchc: "))).hasSize(1);
-        assertThat(run.err()).contains(parts).doesNotContain("Exception").doesNotContain("right");
+        assertThat(run.err()).doesNotContain("Exception").doesNotContain("right");
         assertThat(run.out()).isEmpty();
+        messages.append(run.err().replace(home.toString(), "HOME"));
+    }
+
+    private void assertMessagesMatch(String goldenFile) {
+        new GoldenFile(Path.of("src/test/golden/real", goldenFile)).assertMatches(messages.toString());
     }
 
     @Test
@@ -83,15 +93,16 @@ final class ObserveErrorsIT {
             awaitGreeting(16310);
             String url = "nats://127.0.0.1:16310";
 
-            assertOneError(observe(url, "--user", "sys", "--password", "wrong"), 6, "refuses the credentials");
-            assertOneError(observe(url), 6, "refuses the credentials");
-            assertOneError(observe(url, "--user", "app", "--password", "right"), 6, "`APP`", "system account");
-            assertOneError(observeAsSystem("nats://127.0.0.1:16399"), 6, "connection was refused");
-            assertOneError(observeAsSystem("tls://127.0.0.1:16310"), 6, "offers none");
-            assertOneError(observeAsSystem("nats://nosuchhost.invalid:1"), 6, "host name is unknown");
-            assertOneError(observeAsSystem("http://127.0.0.1:16310"), 6, "is not valid");
-            assertOneError(observe(url, "--creds", home + "/none.creds"), 1, "there is no such file");
+            assertOneError(observe(url, "--user", "sys", "--password", "wrong"), 6);
+            assertOneError(observe(url), 6);
+            assertOneError(observe(url, "--user", "app", "--password", "right"), 6);
+            assertOneError(observeAsSystem("nats://127.0.0.1:16399"), 6);
+            assertOneError(observeAsSystem("tls://127.0.0.1:16310"), 6);
+            assertOneError(observeAsSystem("nats://nosuchhost.invalid:1"), 6);
+            assertOneError(observeAsSystem("http://127.0.0.1:16310"), 6);
+            assertOneError(observe(url, "--creds", home + "/none.creds"), 1);
             assertThat(observeAsSystem(url + ",nats://127.0.0.1:16399").code()).isZero();
+            assertMessagesMatch("connection-errors.txt");
         }
     }
 
@@ -107,19 +118,14 @@ final class ObserveErrorsIT {
             awaitGreeting(16320);
             String[] certificateOptions = {"--tlscert", home + "/tls/lone.crt", "--tlskey", home + "/tls/lone.key"};
 
-            assertOneError(observeAsSystem(url), 6, "requires a client certificate");
-            assertOneError(observeWithCertificate(url, certificateOptions), 6, "--tlsca");
-            assertOneError(
-                    observeWithCertificate(url, certificateOptions, "--tlsca", home + "/other/ca.crt"),
-                    6,
-                    "not issued by the authority");
+            assertOneError(observeAsSystem(url), 6);
+            assertOneError(observeWithCertificate(url, certificateOptions), 6);
+            assertOneError(observeWithCertificate(url, certificateOptions, "--tlsca", home + "/other/ca.crt"), 6);
             assertThat(observeWithCertificate(url, certificateOptions, "--tlsca", home + "/tls/ca.crt")
                             .code())
                     .isZero();
-            assertOneError(
-                    observeWithCertificate(url, certificateOptions, "--tlsca", home + "/tls/lone.key"),
-                    6,
-                    "no certificate");
+            assertOneError(observeWithCertificate(url, certificateOptions, "--tlsca", home + "/tls/lone.key"), 6);
+            assertMessagesMatch("tls-errors.txt");
         }
     }
 
@@ -186,13 +192,14 @@ final class ObserveErrorsIT {
             CommandRun run =
                     observe("nats://127.0.0.1:16330", "--user", "sys", "--password", "right", "-o", home + "/s.json");
 
-            assertThat(run.err())
-                    .contains("an answer is not from a nats-server")
-                    .doesNotContain("\u001b")
-                    .doesNotContain("Exception");
+            assertThat(run.err()).doesNotContain("\u001b").doesNotContain("Exception");
+
             ClusterSnapshot snapshot = ObservedCluster.readSnapshot(home.resolve("s.json"));
             assertThat(snapshot.servers()).extracting(s -> s.name().text()).contains("lone");
-            assertThat(snapshot.gaps()).hasSizeGreaterThanOrEqualTo(3);
+            assertThat(snapshot.gaps()).hasSizeGreaterThanOrEqualTo(3).anySatisfy(gap -> {
+                assertThat(gap.kind()).isEqualTo(Gap.Kind.OTHER);
+                assertThat(run.err()).contains(gap.reason());
+            });
         }
     }
 
@@ -202,14 +209,15 @@ final class ObserveErrorsIT {
                 var b = startServer("b", 16342, clusterBlock("C", 16343, "\"nats://127.0.0.1:16341\""))) {
             assertThat(a.isAlive()).isTrue();
             awaitGreeting(16340);
-            await().untilAsserted(() ->
-                    assertThat(observeAsSystem("nats://127.0.0.1:16340").err()).contains("2 servers"));
+            await().untilAsserted(() -> assertThat(
+                            observeAsSystem("nats://127.0.0.1:16340").snapshot().servers())
+                    .hasSize(2));
             signal(b, "-STOP");
             try {
                 CommandRun run = observeAsSystem("nats://127.0.0.1:16340,nats://127.0.0.1:16342");
 
                 assertThat(run.code()).as(run.err()).isZero();
-                assertThat(run.err()).contains("1 server,");
+                assertThat(run.snapshot().servers()).hasSize(1);
             } finally {
                 signal(b, "-CONT");
             }
@@ -234,7 +242,7 @@ final class ObserveErrorsIT {
             CommandRun run = observeAsSystem("nats://127.0.0.1:16350,nats://127.0.0.1:16352");
 
             assertThat(run.code()).isEqualTo(4);
-            assertThat(run.err()).contains("more than one cluster", "`A`", "`B`");
+            assertThat(run.err()).contains("`A`", "`B`");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.stretchc.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nats.client.Options;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.codec.SnapshotCodec.Reading;
@@ -58,6 +60,17 @@ record ObservedCluster(Path home, Path topology, RealCluster cluster) implements
         } catch (IOException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** Asserts that all six servers were seen without a gap, and that the meta group and each stream have a leader. */
+    static void assertComplete(ClusterSnapshot snapshot, int streams) {
+        assertThat(snapshot.ownClusterServers()).hasSize(SERVERS.size());
+        assertThat(snapshot.meta().size()).isEqualTo(SERVERS.size());
+        assertThat(snapshot.meta().now().leader()).isNotNull();
+        assertThat(snapshot.streams())
+                .hasSize(streams)
+                .allMatch(stream -> stream.now().leader() != null);
+        assertThat(snapshot.gaps()).isEmpty();
     }
 
     static StreamState findStream(ClusterSnapshot snapshot, String name) {

@@ -175,7 +175,7 @@ final class ObserverIT {
         assertThat(snapshot.servers())
                 .extracting(server -> server.name().text())
                 .doesNotContain("us_1");
-        assertThat(snapshot.gaps()).contains(new Gap("server us_1", "did not answer"));
+        assertThat(snapshot.gaps()).anyMatch(gap -> gap.isAboutServer(new ServerName("us_1")));
         assertThat(snapshot.meta().now().leader()).isNotNull();
         StreamState lone = ObservedCluster.findStream(snapshot, "lone");
         assertThat(lone.members()).isEmpty();

@@ -3,6 +3,9 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ClusterState;
+import io.stretchc.cluster.status.ProblemKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -62,7 +65,7 @@ final class PartitionIT {
         CommandRun up = stretchc(
                 "lab", "up", STRETCH, "--netns", "--delay", "40ms", "--jitter", "5ms", "--loss", "1%", "--no-wait");
         assertThat(up.code()).as(up.err()).isZero();
-        assertThat(up.out()).contains("distance between sites: 40ms each way, 5ms more or less; 1% of the packets");
+        assertThat(up.out()).contains("40ms", "5ms", "1%");
         var remoteAddress = Pattern.compile("us_1 .* ([\\d.]+):(\\d+)").matcher(up.out());
         assertThat(remoteAddress.find()).isTrue();
         await().ignoreExceptions().until(() -> {
@@ -80,7 +83,7 @@ final class PartitionIT {
         assertThat(alias).startsWith("stretchc-");
         Files.writeString(home.resolve("lab/STRETCH/lab.json"), "{");
 
-        assertThat(stretchc("lab", "down", "--lab", "STRETCH").out()).contains("6 processes ended");
+        assertThat(stretchc("lab", "down", "--lab", "STRETCH").out()).containsPattern("\\b6\\b");
         assertThat(NetworkAssumptions.runShell("ip -o link")).doesNotContain(alias);
         // Skips the check if another lab has taken this network meanwhile.
         assertThat(NetworkAssumptions.runShell(
@@ -110,28 +113,38 @@ final class PartitionIT {
                 .untilAsserted(
                         () -> assertThat(Files.readString(Path.of(ledger))).contains("LOAD_R3", "\"entry\":\"ack\""));
         assertThat(stretchc("lab", "partition", "emea|us").code()).isZero();
-        assertThat(stretchc("lab", "status").out()).contains("cut: emea_1, emea_2, emea_3 | us_1, us_2, us_3");
+        assertThat(stretchc("lab", "status").out()).contains("emea_1, emea_2, emea_3 | us_1, us_2, us_3");
 
         // With three of six peers, neither side can keep or elect a meta leader.
         await().untilAsserted(() -> {
-            assertThat(observeFrom("10.213.", "1:4220").err())
-                    .contains("3 servers, no meta leader", "did not answer: `us_1`, `us_2`, `us_3`");
-            assertThat(observeFrom("10.213.", "4:4223").err())
-                    .contains("3 servers, no meta leader", "did not answer: `emea_1`, `emea_2`, `emea_3`");
+            assertLeaderlessSide(observeFrom("10.213.", "1:4220").snapshot(), "emea_1", "emea_2", "emea_3");
+            assertLeaderlessSide(observeFrom("10.213.", "4:4223").snapshot(), "us_1", "us_2", "us_3");
         });
 
-        assertThat(stretchc("status", STRETCH).out().replaceAll("\\s+", " "))
-                .contains("no meta quorum: 3 of 6 members answer", "`us_1`, `us_2`, `us_3` are not lost")
-                .doesNotContain("plan recover");
+        var metrics = new StatusMetrics(stretchc("status", STRETCH, "--format", "openmetrics"));
+        assertThat(metrics.hasState(ClusterState.NO_META_QUORUM))
+                .as("%s", metrics)
+                .isTrue();
+        assertThat(metrics.count(ProblemKind.SERVER_PARTITIONED))
+                .as("%s", metrics)
+                .isEqualTo(3);
+        assertThat(stretchc("status", STRETCH).unwrappedOut())
+                .contains("`us_1`", "`us_2`", "`us_3`")
+                .doesNotContain("plan recover", "plan --lost");
         assertThat(stretchc("lab", "heal").code()).isZero();
-        await().untilAsserted(() -> assertThat(stretchc("observe", STRETCH).err())
-                .contains("6 servers, meta leader", "3 streams (3 with a leader), 0 gaps"));
+        await().untilAsserted(() ->
+                ObservedCluster.assertComplete(stretchc("observe", STRETCH).snapshot(), 3));
         assertThat(load.get(3, TimeUnit.MINUTES).code()).isZero();
-        CommandRun audit = stretchc("lab", "audit", "--ledger", ledger);
+        CommandRun audit = stretchc("lab", "audit", "--ledger", ledger, "--format", "json");
         assertThat(audit.code()).as(audit.out() + audit.err()).isZero();
-        assertThat(audit.out()).startsWith("0 acknowledged messages are lost; every promise was kept.");
+        Reports.assertNoMessageLost(audit);
         CommandRun end = stretchc("lab", "down");
-        assertThat(end.out()).contains("6 processes ended");
+        assertThat(end.out()).containsPattern("\\b6\\b");
+    }
+
+    private static void assertLeaderlessSide(ClusterSnapshot side, String... servers) {
+        assertThat(side.servers()).extracting(server -> server.name().text()).containsExactly(servers);
+        assertThat(side.meta().now().leader()).isNull();
     }
 
     /** Observes the cluster through one server of the lab's network. */

@@ -21,15 +21,15 @@ class PipeIT {
 
     @Test
     void aTopologyIsReadFromAPipe() throws Exception {
-        assertThat(shell("cat topologies/stretch.yaml | $STRETCHC validate -"))
+        assertThat(shell("cat topologies/stretch.yaml | $STRETCHC validate - --format json"))
                 .contains("exit 0")
-                .contains("0 errors");
+                .containsPattern("\"errors\" ?: ?0");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void outputToAFullDiskIsAnError() throws Exception {
-        assertThat(shell("$STRETCHC explain >/dev/full")).contains("exit 6").contains("not complete");
+        assertThat(shell("$STRETCHC explain >/dev/full")).contains("exit 6").startsWith("stretchc: ");
     }
 
     @Test
@@ -37,7 +37,7 @@ class PipeIT {
         // The reader exits long before the JVM has started, so that the first write fails.
         assertThat(shell("{ $STRETCHC explain; echo explained $? >&2; } | true"))
                 .contains("explained 0")
-                .doesNotContain("not complete");
+                .doesNotContain("stretchc: ");
     }
 
     @Test

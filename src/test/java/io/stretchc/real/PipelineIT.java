@@ -7,6 +7,7 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.nats.ClusterLock;
+import io.stretchc.platform.system.LocalHost;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.real.JobShell.Result;
 import io.stretchc.real.Pipeline.Run;
@@ -166,11 +167,10 @@ final class PipelineIT {
     private void firstCommitListsAndChecksCredentials() throws Exception {
         Run run = push();
         pipeline.secrets.remove("NATS_APP_PASSWORD");
-        assertThat(assertSucceeds(pipeline.job("plan", run)))
-                .contains("create-APP-ORDERS", "APP: the variable `NATS_APP_PASSWORD`");
+        assertThat(assertSucceeds(pipeline.job("plan", run))).contains("create-APP-ORDERS", "`NATS_APP_PASSWORD`");
 
         run.inputs().put("options", "--dry-run");
-        assertThat(assertRefused(pipeline.job("apply", run))).contains("set NATS_APP_PASSWORD");
+        assertThat(assertRefused(pipeline.job("apply", run))).contains("NATS_APP_PASSWORD");
 
         run.inputs().clear();
         pipeline.secrets.putAll(PASSWORDS);
@@ -186,7 +186,7 @@ final class PipelineIT {
                 .build())) {
             suspended.connection().subscribe(ClusterLock.subject("PAY"));
 
-            assertThat(assertRefused(pipeline.job("apply", run))).contains("lock cannot be checked");
+            assertThat(assertRefused(pipeline.job("apply", run))).contains("`--no-lock`");
         }
     }
 
@@ -194,9 +194,10 @@ final class PipelineIT {
         commitReadme("What this repository is for");
         Run run = push();
 
-        assertThat(assertSucceeds(pipeline.job("plan", run))).contains("No changes to cluster");
+        assertSucceeds(pipeline.job("plan", run));
         assertThat(run.artifacts().get("plan.yaml")).contains("steps: []");
-        assertThat(assertSucceeds(pipeline.job("apply", run))).containsAnyOf("The job was skipped", "has no steps");
+        assertSucceeds(pipeline.job("apply", run));
+        assertThat(run.artifacts()).doesNotContainKey(JOURNAL);
     }
 
     /**
@@ -258,8 +259,7 @@ final class PipelineIT {
         await().untilAsserted(() -> assertThat(system.requestAll("$SYS.REQ.SERVER.PING.VARZ", "{}"))
                 .anyMatch(reply -> reply.at("/data/max_connections").asInt() == 4321));
 
-        assertThat(assertRefused(pipeline.job("apply", run)))
-                .contains("`max_connections` of server `nats-ams-3` is now `4321`");
+        assertThat(assertRefused(pipeline.job("apply", run))).contains("`max_connections`", "`nats-ams-3`", "`4321`");
     }
 
     /** The pending change restarts all servers. The first job dies between the stop and the start of one. */
@@ -274,15 +274,22 @@ final class PipelineIT {
             assertThat(first.isDone() ? first.get().log() : "still running").isEqualTo("still running");
 
             assertThat(assertRefused(pipeline.job("apply", run)))
-                    .containsPattern("Another apply is working .* on .*, process \\d+, plan \\w+");
+                    .as("the host of the other run")
+                    .contains(LocalHost.name(Map.of()))
+                    .doesNotContain("--no-lock");
         } finally {
             runner.shutdownNow();
         }
         assertThat(runner.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
         hosts.releaseStarts();
 
-        assertThat(assertApplied(run))
-                .contains("Resuming from the observed state", "configure-" + hosts.heldServer() + ": done");
+        assertApplied(run);
+        Journal journal = Journal.parse(run.artifacts().getOrDefault(JOURNAL, ""));
+        assertThat(journal.values("run", "run"))
+                .as("runs, without the killed one")
+                .hasSize(1);
+        assertThat(journal.values("call", "step")).contains("configure-" + hosts.heldServer());
+        assertThat(journal.values("done", "step")).contains("configure-" + hosts.heldServer());
         awaitHealthy();
         assertThat(orders().getMaxBytes()).isEqualTo(200L << 20);
     }
@@ -369,12 +376,11 @@ final class PipelineIT {
     }
 
     /** Runs the job {@code apply}, which must keep a journal without secrets and record the revision. */
-    private String assertApplied(Run run) throws Exception {
+    private void assertApplied(Run run) throws Exception {
         String log = assertSucceeds(pipeline.job("apply", run));
         assertThat(run.artifacts().get(JOURNAL)).contains("\"event\":\"finished\"");
         assertThat(log + run.artifacts()).doesNotContain(PASSWORDS.values());
         assertThat(repository.revision(APPLIED)).as(log).isEqualTo(run.push().after());
-        return log;
     }
 
     private static String assertSucceeds(Result job) {

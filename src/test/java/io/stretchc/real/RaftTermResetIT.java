@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -49,10 +50,9 @@ final class RaftTermResetIT {
             lab.runOk("lab", "kill", "us_3");
             lab.runOk("lab", "wipe", "us_3");
 
-            var output = new StringBuilder();
-            await().atMost(Duration.ofMinutes(8)).until(() -> tryConverge(lab, output));
-            assertThat(output)
-                    .contains("the meta leader refuses the leader of a stream or consumer: it is elected again");
+            var repairs = new ArrayList<String>();
+            await().atMost(Duration.ofMinutes(8)).until(() -> tryConverge(lab, repairs));
+            assertThat(repairs).contains("reelect_leader");
             try (var client = TestClient.connect(acc1.options())) {
                 JetStreamManagement streams = client.connection().jetStreamManagement();
                 assertThat(followers(streams.getStreamInfo("LATE").getClusterInfo()))
@@ -88,25 +88,25 @@ final class RaftTermResetIT {
     }
 
     /**
-     * Plans and applies the next change, and appends the output of {@code apply}.
+     * Plans and applies the next change, and collects the repairs that {@code apply} made.
      *
      * @return true if there was nothing left to plan
      */
-    private static boolean tryConverge(SiteLossLab lab, StringBuilder output) throws IOException {
+    private static boolean tryConverge(SiteLossLab lab, List<String> repairs) throws IOException {
         Files.deleteIfExists(lab.plan());
         CommandRun planned = lab.run("plan", lab.topology(), "-o", lab.plan().toString());
         if (!Files.exists(lab.plan())) {
             return planned.code() == 0;
         }
-        output.append(lab.run(
-                        "apply",
-                        lab.plan().toString(),
-                        "--topology",
-                        lab.topology(),
-                        "--no-copy-stores",
-                        "--approve",
-                        lab.planId())
-                .err());
+        lab.run(
+                "apply",
+                lab.plan().toString(),
+                "--topology",
+                lab.topology(),
+                "--no-copy-stores",
+                "--approve",
+                lab.planId());
+        repairs.addAll(lab.readJournal().repairs());
         return false;
     }
 

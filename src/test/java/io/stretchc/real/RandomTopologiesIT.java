@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,14 @@ final class RandomTopologiesIT {
     private Path home = Path.of("");
 
     @ParameterizedTest
-    @CsvSource({"1, 2.10.27", "2, 2.12.15", "3, 2.14.11", "4, 2.15.4"})
+    @Tag("long")
+    @CsvSource({"1, 2.10.27", "2, 2.12.15", "3, 2.14.11"})
+    void thePlanAfterAnApplyIsEmptyOnOlderVersions(int seed, String version) throws IOException {
+        thePlanAfterAnApplyIsEmpty(seed, version);
+    }
+
+    @ParameterizedTest
+    @CsvSource("4, 2.15.4")
     void thePlanAfterAnApplyIsEmpty(int seed, String version) throws IOException {
         environment.put(RandomTopology.PASSWORD, "not-a-secret");
         environment.put("STRETCHC_STATE", home.resolve("state").toString());

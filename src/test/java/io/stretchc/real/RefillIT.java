@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.stretchc.cluster.status.ProblemKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +36,11 @@ final class RefillIT {
             await().pollInterval(Duration.ofSeconds(1)).until(() -> lab.isLeader("us_1") || lab.isLeader("us_2"));
             lab.runOk("lab", "start", "emea_1");
 
-            await().pollInterval(Duration.ofSeconds(1))
-                    .untilAsserted(
-                            () -> assertThat(lab.runOk("status", lab.topology()).out())
-                                    .contains("A copy has messages that the leader of its stream lacks."));
+            await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                var metrics = new StatusMetrics(lab.runOk("status", lab.topology(), "--format", "openmetrics"));
+                assertThat(metrics.count(ProblemKind.LEADER_BEHIND)).isEqualTo(1);
+                assertThat(lab.runOk("plan", lab.topology()).out()).contains("scenario:\n  kind: refill\n");
+            });
             lab.runOk("plan", "refill", lab.topology(), "-o", lab.plan().toString());
             CommandRun applied = lab.run(
                     "apply", lab.plan().toString(), "--approve", lab.planId().substring(0, 12));
@@ -47,7 +49,7 @@ final class RefillIT {
             long all = lab.messages();
             assertThat(lab.lastSequences()).containsExactly(all, all, all);
             // The exit code is not checked, because consumers may have lost their positions with the disks.
-            assertThat(lab.audit().out()).startsWith("0 acknowledged messages are lost");
+            Reports.assertNoMessageLost(lab.audit());
         }
     }
 

@@ -22,20 +22,19 @@ final class RemovedPeerRejoinsIT {
         try (var lab = SiteLossLab.up(home, PORTS, "2.15.1")) {
             lab.loseSiteAndPlan();
             assertThat(lab.apply("--pause-after", "remove-us_3").code()).isEqualTo(5);
-            assertThat(lab.run("lab", "start", "us_1").err())
-                    .contains("`us_1` runs, but was removed from the meta group");
+            assertThat(lab.run("lab", "start", "us_1").err()).contains("`us_1`", "`stretchc status`");
             await().atMost(Duration.ofMinutes(7))
                     .pollInterval(Duration.ofSeconds(5))
                     .until(() -> lab.metaPeers().contains("us_1"));
 
             CommandRun refused = lab.apply();
             assertThat(refused.code()).as(refused.toString()).isEqualTo(4);
-            assertThat(refused.err()).contains("After its removal, `us_1` became a member of the meta group again.");
+            assertThat(refused.err()).contains("`us_1`", "`us`");
 
             lab.runOk("lab", "kill", "us_1");
             CommandRun done = lab.apply();
             assertThat(done.code()).as(done.toString()).isZero();
-            assertThat(done.err()).contains("It is removed again.");
+            assertThat(lab.readJournal().repairs()).contains("repeat_removal");
             assertThat(lab.metaPeers()).containsExactly("emea_1", "emea_2", "emea_3");
         }
     }

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.stretchc.recovery.steps.ClusterAction;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StopServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -35,11 +38,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class RunbookIT {
     private static final String STRETCH = "topologies/stretch.yaml";
-    private static final String PROMPT = "Type done when you have done it: ";
+    /** Finds the prompt in a runbook: the last line that it prints before it reads an answer. */
+    private static final Pattern PROMPT = Pattern.compile("\\\\n +([^'\\\\]+)' \"\\$1\"\\s+read -r answer");
+
     private static final Pattern START_INSTRUCTION =
-            Pattern.compile("as (\\S+): start `nats-server -c OUT/STRETCH/([a-z-]+)s/");
-    private static final Pattern STOP_INSTRUCTION =
-            Pattern.compile("stop the nats-server process of (\\S+) on its host");
+            Pattern.compile("nats-server -c OUT/STRETCH/([a-z-]+)s/(\\w+)\\.conf");
 
     @TempDir
     private Path home = Path.of("");
@@ -57,23 +60,14 @@ final class RunbookIT {
         startLab(version);
         runExpecting(0, "lab", "kill", "us");
 
-        assertThat(runRunbook(writeRunbook(), "")).contains("== Done.");
-
+        runRunbook(writeRunbook(), "");
         JsonNode meta = new ObjectMapper()
                 .readTree(runExpecting(0, "status", STRETCH, "--format", "json").out())
                 .path("meta");
         assertThat(meta.path("size").asInt()).as("%s", meta).isEqualTo(3);
         assertThat(meta.path("live").asInt()).isEqualTo(3);
-        assertThat(runExpecting(3, "verify", STRETCH).out())
-                .contains(
-                        "holds   IV101",
-                        "holds   IV103",
-                        "holds   IV104",
-                        "holds   IV105",
-                        "holds   IV201",
-                        "holds   IV202",
-                        "holds   IV203",
-                        "holds   IV209");
+        assertThat(new VerifyReport(runExpecting(3, "verify", STRETCH, "--format", "json")).holding())
+                .contains("IV101", "IV103", "IV104", "IV105", "IV201", "IV202", "IV203", "IV209");
         try (var client = TestClient.connect(env("--account", "acc1").options())) {
             var foo = client.connection().jetStreamManagement().getStreamInfo("foo");
             assertThat(TestStreams.servers(foo)).containsExactly("emea_1", "emea_2", "emea_3");
@@ -90,7 +84,7 @@ final class RunbookIT {
         startLab("2.12.15");
         runExpecting(0, "lab", "kill", "us");
 
-        assertThat(runRunbook(writeRunbook(), "")).contains("== Done.");
+        runRunbook(writeRunbook(), "");
 
         assertStreamRecoveredInEmea();
     }
@@ -106,14 +100,13 @@ final class RunbookIT {
         runExpecting(0, "lab", "kill", "us");
         Path runbook = writeRunbook();
 
-        String output = runRunbook(
+        runRunbook(
                 runbook,
                 "",
                 0,
-                "== Count the servers that answer",
+                new ClusterAction.PreflightCheck(List.of()).title(),
                 p -> assertThat(metaLeader()).startsWith("emea"));
 
-        assertThat(output).contains("== Done.");
         assertStreamRecoveredInEmea();
     }
 
@@ -133,10 +126,14 @@ final class RunbookIT {
         startLab(version);
         runExpecting(0, "lab", "kill", "us");
 
-        String output =
-                runRunbook(writeRunbook(), "", 5, "== Wait for a meta leader", p -> startWhileSuspended(p, "us_1"));
+        String output = runRunbook(
+                writeRunbook(),
+                "",
+                5,
+                new ClusterAction.AwaitMetaLeader().title(),
+                p -> startWhileSuspended(p, "us_1"));
 
-        assertThat(output).endsWith("stopped: a server answers that must be down before this step: us_1\n");
+        assertThat(lastLine(output)).contains("us_1").doesNotContain("us_2", "us_3");
         var members = new ArrayList<String>();
         observe()
                 .path("meta")
@@ -163,14 +160,14 @@ final class RunbookIT {
             runExpecting(0, "lab", "kill", "us");
             Path runbook = writeRunbook("--backups", backups);
 
-            assertThat(runRunbook(runbook, backups)).contains("== Done.");
+            runRunbook(runbook, backups);
             await().ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> client.connection()
                                     .jetStream()
                                     .publish("usr3.3", new byte[1])
                                     .getSeqno()
                             == 3);
-            assertThat(runRunbook(runbook, backups)).contains("== Done.");
+            runRunbook(runbook, backups);
 
             var usr3 = client.connection().jetStreamManagement().getStreamInfo("usr3");
             assertThat(usr3.getStreamState().getMsgCount()).isEqualTo(3);
@@ -179,9 +176,7 @@ final class RunbookIT {
             client.connection().jetStreamManagement().deleteStream("usr3");
             TestStreams.createReplicated(client, "usr3", "dc:2");
             client.connection().jetStream().publish("usr3.1", new byte[1]);
-            assertThat(runRunbook(runbook, backups, 5, "", p -> {}))
-                    .contains(
-                            "stopped: before this step, it must hold that no server holds a message of the stream `usr3`");
+            assertThat(lastLine(runRunbook(runbook, backups, 5, "", p -> {}))).contains("`usr3`", "stream rm -f");
             assertThat(client.connection()
                             .jetStreamManagement()
                             .getStreamInfo("usr3")
@@ -246,9 +241,9 @@ final class RunbookIT {
                 runExpecting(0, "show", plan, "--format", "shell").out());
     }
 
-    /** Runs a runbook that must succeed, performs its manual steps, and returns its output. */
-    private String runRunbook(Path runbook, String backups) throws IOException {
-        return runRunbook(runbook, backups, 0, "", p -> {});
+    /** Runs a runbook that must succeed, and performs its manual steps. */
+    private void runRunbook(Path runbook, String backups) throws IOException {
+        runRunbook(runbook, backups, 0, "", p -> {});
     }
 
     /**
@@ -259,6 +254,11 @@ final class RunbookIT {
      */
     private String runRunbook(Path runbook, String backups, int code, String trigger, Consumer<Process> onTrigger)
             throws IOException {
+        String prompt = PROMPT.matcher(Files.readString(runbook))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
         Path nats = NatsCli.find().orElseThrow().toAbsolutePath();
         var builder = new ProcessBuilder("sh", runbook.toString())
                 .directory(home.toFile())
@@ -280,7 +280,7 @@ final class RunbookIT {
                     triggered = true;
                     onTrigger.accept(process);
                 }
-                if (output.length() >= from + PROMPT.length() && output.indexOf(PROMPT, from) >= 0) {
+                if (output.length() >= from + prompt.length() && output.indexOf(prompt, from) >= 0) {
                     performManualStep(output.substring(from));
                     from = output.length();
                     process.getOutputStream().write("done\n".getBytes(StandardCharsets.US_ASCII));
@@ -328,15 +328,21 @@ final class RunbookIT {
         return names;
     }
 
-    private void performManualStep(String request) {
+    private void performManualStep(String request) throws IOException {
         var start = START_INSTRUCTION.matcher(request);
         if (start.find()) {
-            runExpecting(0, "lab", "run", start.group(2), start.group(1));
+            runExpecting(0, "lab", "run", start.group(1), start.group(2));
         }
-        var stop = STOP_INSTRUCTION.matcher(request);
-        if (stop.find()) {
-            runExpecting(0, "lab", "kill", stop.group(1));
+        for (Step step : PlanFiles.read(home.resolve("plan.yaml")).steps()) {
+            if (step.action() instanceof StopServer stop
+                    && request.contains(step.byHand().instructions())) {
+                runExpecting(0, "lab", "kill", stop.server().text());
+            }
         }
+    }
+
+    private static String lastLine(String output) {
+        return output.lines().reduce("", (earlier, later) -> later);
     }
 
     private CommandRun runExpecting(int code, String... arguments) {

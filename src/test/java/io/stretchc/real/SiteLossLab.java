@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -164,24 +163,17 @@ final class SiteLossLab implements AutoCloseable {
 
     /** Returns the entries of the journal, without an incomplete last line. */
     List<JsonNode> journalEntries() throws IOException {
-        if (!Files.exists(journal())) {
-            return List.of();
-        }
-        String text = Files.readString(journal(), StandardCharsets.UTF_8);
-        var entries = new ArrayList<JsonNode>();
-        for (String line : text.substring(0, text.lastIndexOf('\n') + 1).split("\n", -1)) {
-            if (!line.isEmpty()) {
-                entries.add(SystemView.parseJson(line));
-            }
-        }
-        return entries;
+        return readJournal().entries();
+    }
+
+    Journal readJournal() throws IOException {
+        return Journal.ofPlan(plan);
     }
 
     /** Returns the journal entries of one kind, each as {@code EVENT STEP}. */
     List<String> journalEvents(String event) throws IOException {
-        return journalEntries().stream()
-                .filter(e -> e.path("event").asText().equals(event))
-                .map(e -> event + " " + e.path("step").asText())
+        return readJournal().values(event, "step").stream()
+                .map(step -> event + " " + step)
                 .toList();
     }
 
@@ -287,11 +279,11 @@ final class SiteLossLab implements AutoCloseable {
     void assertNoMessageLost() {
         CommandRun audit = audit();
         assertThat(audit.code()).as(audit.toString()).isZero();
-        assertThat(audit.out()).startsWith("0 acknowledged messages are lost");
+        Reports.assertNoMessageLost(audit);
     }
 
     CommandRun audit() {
-        return run("lab", "audit", topology(), "--ledger", ledger());
+        return run("lab", "audit", topology(), "--ledger", ledger(), "--format", "json");
     }
 
     @Override

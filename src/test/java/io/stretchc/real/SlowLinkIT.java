@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.api.StreamConfiguration;
+import io.stretchc.cluster.status.ClusterState;
+import io.stretchc.cluster.status.ProblemKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -97,9 +99,15 @@ final class SlowLinkIT {
         }
     }
 
-    private CommandRun status() {
+    private CommandRun status(String format) {
         return CommandRun.run(
-                SECRETS, "status", home.resolve("slow.yaml").toString(), "--server", "nats://127.0.0.1:" + LINK_PORT);
+                SECRETS,
+                "status",
+                home.resolve("slow.yaml").toString(),
+                "--server",
+                "nats://127.0.0.1:" + LINK_PORT,
+                "--format",
+                format);
     }
 
     /** The responses, 3 MB in all, take longer than the client library waits for a pong. */
@@ -108,9 +116,11 @@ final class SlowLinkIT {
         boot(20, 50_000);
         try (var link = ThrottledLink.slow(LINK_PORT, SERVER_PORT, 3)) {
             await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
-                CommandRun status = status();
-
-                assertThat(status.out()).as(status.err()).contains("healthy: 3 of 3", "all 20 streams");
+                var metrics = new StatusMetrics(status("openmetrics"));
+                assertThat(metrics.hasState(ClusterState.HEALTHY))
+                        .as("%s", metrics)
+                        .isTrue();
+                assertThat(metrics.run().out()).contains("stretchc_streams{cluster=\"SLOW\"} 20");
             });
             assertThat(link.connections()).isPositive();
         }
@@ -121,12 +131,15 @@ final class SlowLinkIT {
     void aConnectionThatKeepsBreakingReportsNothingAsMissing() throws Exception {
         boot(10, 50_000);
         try (var link = ThrottledLink.breaking(LINK_PORT, SERVER_PORT, 200_000)) {
-            CommandRun status = status();
-
-            assertThat(status.out())
+            var metrics = new StatusMetrics(status("openmetrics"));
+            assertThat(metrics.hasState(ClusterState.UNCLEAR)).as("%s", metrics).isTrue();
+            assertThat(metrics.count(ProblemKind.NO_REACHABLE_REPLICA)).isZero();
+            assertThat(metrics.count(ProblemKind.SERVER_UNREACHABLE)).isZero();
+            CommandRun status = status("text");
+            assertThat(status.unwrappedOut())
                     .as(status.err())
-                    .contains("not fully seen: `s_1`, `s_2`, `s_3` run", "the connection broke twice")
-                    .doesNotContain("no copy", "nats stream rm", "stretchc plan", "does not answer");
+                    .contains("`s_1`", "`s_2`", "`s_3`", "`max_pending`")
+                    .doesNotContain("nats stream rm", "stretchc plan");
             for (String plan : List.of("converge", "home")) {
                 CommandRun refused = CommandRun.run(
                         SECRETS,

@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,12 +21,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs {@code status}, {@code verify} and {@code ok-to-stop} on a real cluster, before and after the loss of a site.
  */
+@Tag("long")
 final class StatusIT {
     private static final int PORTS = 170;
 
     @ParameterizedTest
     @ValueSource(strings = "2.15.1")
-    @Tag("long")
     void statusFollowsAClusterThroughASiteLossAndARescue(String version, @TempDir Path home) throws Exception {
         try (var observed = ObservedCluster.boot(version, home, PORTS);
                 var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
@@ -39,55 +41,74 @@ final class StatusIT {
 
             await().untilAsserted(() -> {
                 CommandRun healthy = status(topology, "--exit-code");
-                assertThat(healthy.out()).contains("healthy: 6 of 6 servers answer");
+                assertThat(healthy.json().path("state").asText())
+                        .as(healthy.out())
+                        .isEqualTo("healthy");
+                assertThat(Reports.reachableServers(healthy.json())).hasSize(6);
                 assertThat(healthy.code()).isZero();
             });
 
             CommandRun stop = okToStop(topology, "us_1");
-            assertThat(stop.out()).startsWith("yes: `us_1` can be stopped now");
+            assertThat(stop.json().path("ok_to_stop").asBoolean())
+                    .as(stop.out())
+                    .isTrue();
             assertThat(stop.code()).isZero();
             CommandRun two = okToStop(topology, "us_1", "us_2");
-            assertThat(two.out()).contains("The stream `foo` of `acc1` would keep 1 of 3 members");
+            assertThat(Reports.find(two.json().path("obstacles"), "subject", "stream acc1/foo")
+                            .path("kind")
+                            .asText())
+                    .isEqualTo("no_quorum");
             assertThat(two.code()).isEqualTo(3);
             assertThat(okToStop(topology, "us_1", "--then").code()).isZero();
-            assertThat(run("simulate", topology, "--live", "--lose", "us_1,us_2")
-                            .out())
-                    .contains("foo of acc1  no quorum, 1 of 3 left");
+            JsonNode simulated = run("simulate", topology, "--live", "--lose", "us_1,us_2", "--format", "json")
+                    .json();
+            JsonNode foo = Reports.find(simulated.at("/losses/0/harmed"), "name", "foo");
+            assertThat(foo.path("fate").asText()).isEqualTo("no_quorum");
+            assertThat(foo.path("left").asInt()).isEqualTo(1);
 
             String declared = declareVersion(version, observed.topology());
             Path before = home.resolve("before.json");
             awaitVerified(declared, view, user);
             assertThat(run("observe", topology, "-o", before.toString()).code()).isZero();
-            assertThat(run("verify", declared, "--since", before.toString()).out())
-                    .contains("holds   IV302", "holds   IV303");
+            assertThat(verify(declared, "--since", before.toString()).holding()).contains("IV302", "IV303");
 
             for (String name : List.of("us_1", "us_2", "us_3")) {
                 observed.cluster().kill(name);
             }
             CommandRun lost = status(topology);
             assertThat(lost.code()).isZero();
-            assertThat(lost.out())
-                    .contains("no meta quorum: 3 of 6 members answer, 4 are needed")
-                    .contains("us    0 of 3  preferred for the meta leader, no server answers")
-                    .contains("stretchc plan --lost us " + topology);
+            assertSiteLossReported(lost.json(), topology);
             assertThat(status(topology, "--exit-code").code()).isEqualTo(3);
-            assertThat(okToStop(topology, "emea_1").out()).contains("The meta group has no leader.");
-            CommandRun broken = run("verify", declared, "--since", before.toString());
-            assertThat(broken.code()).isEqualTo(3);
-            assertThat(broken.out())
-                    .contains("broken  IV106", "These servers did not answer: `us_1`, `us_2`, `us_3`.")
-                    .contains("broken  IV204", "1 of 3 replicas answers (`emea_1` with 0 messages), 2 are needed")
-                    .contains("holds   IV302");
+            assertThat(Reports.texts(okToStop(topology, "emea_1").json().path("obstacles"), "kind"))
+                    .contains("no_meta_leader");
+            VerifyReport report = verify(declared, "--since", before.toString());
+            assertThat(report.run().code()).isEqualTo(3);
+            assertThat(report.evidence("IV106")).contains("`us_1`", "`us_2`", "`us_3`");
+            assertThat(report.evidence("IV204")).contains("`emea_1`");
+            assertThat(report.holding()).contains("IV302");
 
             assertStateAfterForcedQuorum(version, observed, view);
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})
     void statusFollowsAClusterThroughASiteLossAndAnArbiterStart(String version, @TempDir Path home) throws Exception {
         statusFollowsAClusterThroughASiteLossAndARescue(version, home);
+    }
+
+    private static void assertSiteLossReported(JsonNode status, String topology) {
+        assertThat(status.path("state").asText()).isEqualTo("no meta quorum");
+        assertThat(status.at("/meta/live").asInt()).isEqualTo(3);
+        assertThat(status.at("/meta/size").asInt()).isEqualTo(6);
+        assertThat(status.at("/meta/needed").asInt()).isEqualTo(4);
+        JsonNode us = Reports.find(status.path("sites"), "name", "us");
+        assertThat(us.required("answering").asInt()).isZero();
+        assertThat(us.path("preferred").asBoolean()).isTrue();
+        assertThat(Reports.find(status.path("next"), "kind", "plan_lost")
+                        .path("command")
+                        .asText())
+                .startsWith("stretchc plan --lost us " + topology);
     }
 
     /** Regains the quorum with a rescue or an arbiter, depending on the version, and checks the reported state. */
@@ -102,13 +123,9 @@ final class StatusIT {
             if (rescue) {
                 view.requestAll("$JS.API.META.RESCUE", "{\"quorum_needed\":3}");
             }
-            assertThat(status(topology).out())
-                    .contains(
-                            rescue
-                                    ? "rescued: streams can be managed for at most 5 more minutes"
-                                    : "restoring: 3 of 6 servers answer, ");
+            assertThat(status(topology).json().path("state").asText()).isEqualTo(rescue ? "rescued" : "restoring");
         });
-        assertThat(run("verify", topology).out()).contains(rescue ? "broken  IV104" : "broken  IV102");
+        assertThat(verify(topology).broken()).contains(rescue ? "IV104" : "IV102");
     }
 
     @Test
@@ -121,13 +138,14 @@ final class StatusIT {
             observed.cluster().kill("us_3");
             Path compiled = home.resolve("out/STRETCH");
             try (var newer = RealServer.start(Binaries.of("2.12.15"), compiled, "servers/us_3.conf", home, Map.of())) {
-                await().untilAsserted(() -> assertThat(
-                                status(observed.topology().toString()).out())
-                        .contains("6 of 6 servers answer")
-                        .contains("these servers run others: `us_3 2.12.15`."));
+                await().untilAsserted(() -> {
+                    JsonNode status = status(observed.topology().toString()).json();
+                    assertThat(Reports.reachableServers(status)).hasSize(6);
+                    assertThat(status.path("warnings").toString()).contains("`us_3 2.12.15`");
+                });
                 assertThat(newer.isAlive()).isTrue();
-                assertThat(run("verify", observed.topology().toString()).out())
-                        .contains("broken  IV107", "`us_3 2.12.15`");
+                assertThat(verify(observed.topology().toString()).evidence("IV107"))
+                        .contains("`us_3 2.12.15`");
             }
         }
     }
@@ -145,26 +163,36 @@ final class StatusIT {
      */
     private static void awaitVerified(String topology, SystemView view, TestClient user) {
         await().pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            CommandRun run = run("verify", topology);
-            if (run.out().contains("meta group: `emea_")) {
+            VerifyReport report = verify(topology);
+            List<String> misplaced = report.subjects("IV208");
+            if (misplaced.contains("meta group")) {
                 view.requestAll("$JS.API.META.LEADER.STEPDOWN", "");
             }
-            if (run.out().contains("stream acc1/foo: `emea_")) {
+            if (misplaced.contains("stream acc1/foo")) {
                 user.connection().request("$JS.API.STREAM.LEADER.STEPDOWN.foo", new byte[0], Duration.ofSeconds(5));
             }
-            assertThat(run.code()).as(run.out() + run.err()).isZero();
-            assertThat(run.out()).contains("0 broken", "holds   IV108", "holds   IV201", "holds   IV209");
+            assertThat(report.run().code()).as("%s", report).isZero();
+            assertThat(report.broken()).isEmpty();
+            assertThat(report.holding()).contains("IV108", "IV201", "IV209");
         });
     }
 
     private static CommandRun status(String topology, String... more) {
-        return run("status", topology, more);
+        return run("status", topology, withJsonFormat(more));
+    }
+
+    private static VerifyReport verify(String topology, String... more) {
+        return new VerifyReport(run("verify", topology, withJsonFormat(more)));
+    }
+
+    private static String[] withJsonFormat(String... options) {
+        return Stream.concat(Stream.of(options), Stream.of("--format", "json")).toArray(String[]::new);
     }
 
     private static CommandRun okToStop(String topology, String... servers) {
         var arguments = new ArrayList<>(List.of("ok-to-stop"));
         arguments.addAll(List.of(servers));
-        arguments.add(topology);
+        arguments.addAll(List.of(topology, "--format", "json"));
         return CommandRun.run(ObservedCluster.ENVIRONMENT, arguments.toArray(String[]::new));
     }
 

@@ -131,11 +131,11 @@ final class StreamEditIT {
         String plan = plan(writeTopology("{ name: STALE, account: APP, max_bytes: 2000, max_msgs: 20, replicas: 3 }"));
 
         update(readConfig("STALE").put("max_bytes", 5000));
-        assertRefused(apply(plan), "`max_bytes` is `5000`");
+        assertRefused(apply(plan), "`max_bytes`", "`5000`");
         assertThat(readConfig("STALE").path("max_msgs").asInt()).isEqualTo(10);
 
         update(readConfig("STALE").put("max_bytes", 2000).put("num_replicas", 2));
-        await().untilAsserted(() -> assertRefused(apply(plan), "`replicas` is `2`"));
+        await().untilAsserted(() -> assertRefused(apply(plan), "`replicas`", "`2`"));
 
         await().untilAsserted(() -> update(readConfig("STALE").put("num_replicas", 3)));
         await().untilAsserted(() -> assertSucceeds(apply(plan)));
@@ -151,7 +151,7 @@ final class StreamEditIT {
 
         update(readConfig("RESUMED").put("max_msgs", 99));
 
-        assertRefused(apply(plan), "`max_msgs` is `99`");
+        assertRefused(apply(plan), "`max_msgs`", "`99`");
         assertThat(readConfig("RESUMED").path("max_msgs").asInt()).isEqualTo(99);
     }
 
@@ -196,10 +196,10 @@ final class StreamEditIT {
         create("{\"name\":\"QUEUE\",\"retention\":\"workqueue\"}");
         String topology = writeTopology("{ name: QUEUE, account: APP, retention: limits }");
 
-        assertRefused(stretchc("plan", topology, "-o", newFile()), "`retention` `workqueue` → `limits`");
+        assertRefused(stretchc("plan", topology, "-o", newFile()), "`retention`", "`workqueue`", "`limits`");
         CommandRun drift = stretchc("drift", topology);
         assertThat(drift.code()).isEqualTo(3);
-        assertThat(drift.err()).doesNotContain("To change the cluster");
+        assertThat(drift.err()).doesNotContain("stretchc plan");
     }
 
     @Test
@@ -306,8 +306,8 @@ final class StreamEditIT {
         assertThat(result.code()).as("%s%n%s", result.out(), result.err()).isZero();
     }
 
-    private static void assertRefused(CommandRun result, String expectedText) {
-        assertThat((result.out() + result.err()).replaceAll("\\s+", " ")).contains(expectedText);
+    private static void assertRefused(CommandRun result, String... named) {
+        assertThat((result.out() + result.err()).replaceAll("\\s+", " ")).contains(named);
         assertThat(result.code()).isEqualTo(REFUSED);
     }
 

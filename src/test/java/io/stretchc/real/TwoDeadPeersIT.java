@@ -55,9 +55,7 @@ final class TwoDeadPeersIT {
                     .contains("id: remap-acc1-other\n", "id: \"remap-acc1-other~2\"\n", "kind: stream_current\n");
             apply(lab, purge, without);
             assertThat(lab.streamPeers("other", LAB)).hasSize(5).doesNotContainAnyElementsOf(dead);
-            CommandRun left = lab.run("plan", "purge", without, "--lab", LAB);
-            assertThat(left.code()).as(left.toString()).isZero();
-            assertThat(left.err()).contains("Nothing to do: ");
+            Reports.assertNothingPlanned(lab.run("plan", "purge", without, "--lab", LAB));
             assertThat(StreamDump.of(client, STREAMS, home.resolve("after")).differences(before))
                     .isEmpty();
         }

@@ -50,23 +50,17 @@ final class UnlistedStreamsIT {
             CommandRun stopped = lab.apply();
 
             assertThat(stopped.code()).as(stopped.toString()).isEqualTo(4);
-            assertThat(stopped.err())
-                    .contains(
-                            "1 stream has no copy, or too few, on the servers that answer, and is not in the loss"
-                                    + " report of this plan",
-                            "`acc1/alone`")
-                    .doesNotContain("remove-us_1: done");
+            assertThat(stopped.err()).contains("`acc1/alone`");
+            assertThat(lab.readJournal().values("call", "step"))
+                    .doesNotContain("remove-us_1", "remove-us_2", "remove-us_3");
             Path next = home.resolve("next.yaml");
             lab.runOk("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString());
-            String text = Files.readString(next);
-            assertThat(text).contains("stream: alone", "When the lost servers are removed, it comes back EMPTY");
-            String id = text.replaceAll("(?s).*\nid: \"sha256:(\\w{12}).*", "$1");
+            assertThat(PlanFiles.readLoss(next, "alone").path("fate").asText()).isIn("single_lost", "none_alive");
+            String id = PlanFiles.readId(next);
             CommandRun done =
                     lab.runOk("apply", next.toString(), "--approve", id, "--attest-lost", "us", "--reason", "a test");
             assertThat(done.err()).contains("`acc1/alone`", "`stretchc restore-stream`");
-            assertThat(lab.runOk("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString())
-                            .err())
-                    .contains("Nothing to do");
+            Reports.assertNothingPlanned(lab.run("plan", "recover", "--lost", "us", lab.topology()));
         }
     }
 

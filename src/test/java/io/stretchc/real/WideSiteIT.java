@@ -50,7 +50,7 @@ final class WideSiteIT {
             CommandRun applied = lab.apply("--no-copy-stores");
 
             assertThat(applied.code()).as(applied.toString()).isZero();
-            assertThat(applied.err()).contains("enough members of a stream answer, and none leads it: ");
+            assertThat(lab.readJournal().repairs()).contains("resend_stream_config");
             for (int n = 0; n < STREAMS; n++) {
                 assertThat(lab.lastSequences("S" + n)).as("S" + n).isEqualTo(List.of(1L, 1L, 1L));
             }
