@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DrillIT {
     private static final int FIRST_PORT = 17_500;
 
+    /** Identifies the chart of what clients waited for, which only the report of a recovery has. */
+    private static final String WAIT_CHART = "viewBox=\"0 0 680 54\"";
+
     @TempDir
     private Path home = Path.of("");
 
@@ -58,7 +61,7 @@ final class DrillIT {
                 .hasSize(5)
                 .allSatisfy(s -> assertThat(s.path("acked").asLong()).isGreaterThan(50));
         assertThat(Files.readString(home.resolve("out/report.html"), StandardCharsets.UTF_8))
-                .contains("passed", "<svg class=\"chart\"");
+                .contains("passed", WAIT_CHART);
     }
 
     /**

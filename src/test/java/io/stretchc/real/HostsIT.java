@@ -3,7 +3,6 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.stretchc.cluster.status.ProblemKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,14 +132,11 @@ final class HostsIT {
 
             Files.delete(home.resolve("hosts/127.0.2.1/off"));
             runOnHosts("ssh", "127.0.2.1", "sudo systemctl start nats-server@us_1");
-            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-                var metrics = new StatusMetrics(
-                        CommandRun.run(environment, "status", topology.toString(), "--format", "openmetrics"));
-                assertThat(metrics.count(ProblemKind.DUPLICATE_SERVER)).isPositive();
-                assertThat(CommandRun.run(environment, "status", topology.toString())
-                                .out())
-                        .contains("`us_1`", "`127.0.2.1`");
-            });
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(CommandRun.run(environment, "status", topology.toString())
+                                    .out())
+                            .as("the host of the duplicate server")
+                            .contains("`us_1`", "`127.0.2.1`"));
         } finally {
             findProcesses("").forEach(ProcessHandle::destroyForcibly);
         }

@@ -83,7 +83,8 @@ final class ObserveErrorsIT {
     }
 
     private void assertMessagesMatch(String goldenFile) {
-        new GoldenFile(Path.of("src/test/golden/real", goldenFile)).assertMatches(messages.toString());
+        new GoldenFile(Path.of("src/test/resources/io/stretchc/observe-errors", goldenFile))
+                .assertMatches(messages.toString());
     }
 
     @Test
