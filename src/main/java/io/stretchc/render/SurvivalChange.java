@@ -88,7 +88,6 @@ record SurvivalChange(Failure failure, String before, String after) {
         if (recovery == null) {
             return "none needed";
         }
-        String method = recovery.text().replaceFirst("^\\d+ steps?(, )?", "");
-        return method.isEmpty() ? "by a plan" : method;
+        return recovery.method().isEmpty() ? "by a plan" : recovery.method();
     }
 }

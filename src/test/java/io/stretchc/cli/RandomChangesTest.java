@@ -18,6 +18,7 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.SnapshotProjection;
+import io.stretchc.recovery.simulate.StatePreconditions;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.Worlds;
 import io.stretchc.recovery.steps.StreamId;
@@ -99,7 +100,7 @@ class RandomChangesTest {
 
         if (run.exit() == 0) {
             planned++;
-        } else if (run.exit() != 4 || run.err().contains("could not be carried out to its end")) {
+        } else if (run.exit() != 4 || isRefusedBySimulation(run)) {
             failures.add("seed " + seed + ", " + file + " " + version + ", " + edits + ": " + run.err());
         }
     }
@@ -262,5 +263,10 @@ class RandomChangesTest {
                 "limits",
                 StreamRequest.of(spec, topology.source().placementTags(spec)));
         return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
+    }
+
+    /** Returns whether a plan was made, but failed its simulation. On a healthy cluster, that is a bug. */
+    private static boolean isRefusedBySimulation(Invocation run) {
+        return StatePreconditions.problems().stream().anyMatch(run.err()::contains);
     }
 }
