@@ -28,7 +28,7 @@ public record Diagnostic(
      * Creates a diagnostic with the severity of its code.
      *
      * @param text a template for {@link Messages#format}: the message, an empty line, and the fix. An empty line in a
-     *     value separates nothing
+     *     value separates them only if the template has none
      */
     @FormatMethod
     public static Diagnostic of(
@@ -38,13 +38,13 @@ public record Diagnostic(
             List<Related> related,
             @FormatString String text,
             @Nullable Object... values) {
-        int separator = text.indexOf(SEPARATOR);
-        if (separator < 0) {
-            throw new IllegalArgumentException("the template of " + code + " has no empty line before the fix");
-        }
-        String message = formatPrefix(text.substring(0, separator), values);
-        // The fix is formatted with the message, whose last value may select a singular or plural form in it.
-        String fix = Messages.format(text, values).substring(message.length() + SEPARATOR.length());
+        String formatted = Messages.format(text, values);
+        int separatorInTemplate = text.indexOf(SEPARATOR);
+        int messageLength = separatorInTemplate < 0
+                ? formatted.indexOf(SEPARATOR)
+                : formatPrefix(text.substring(0, separatorInTemplate), values).length();
+        String message = formatted.substring(0, messageLength);
+        String fix = formatted.substring(messageLength + SEPARATOR.length());
         return new Diagnostic(code, code.severity(), file, span, message, fix, related);
     }
 

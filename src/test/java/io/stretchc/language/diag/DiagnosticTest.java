@@ -22,4 +22,12 @@ class DiagnosticTest {
         assertThat(diagnostic.message()).isEqualTo("a 1");
         assertThat(diagnostic.fix()).isEqualTo("one");
     }
+
+    @Test
+    void templateWithoutAnEmptyLineTakesMessageAndFixFromAValue() {
+        Diagnostic diagnostic = Diagnostic.of(Code.TP109, "t.yaml", Span.START, List.of(), "%s", "a\n\nb");
+
+        assertThat(diagnostic.message()).isEqualTo("a");
+        assertThat(diagnostic.fix()).isEqualTo("b");
+    }
 }
