@@ -56,7 +56,7 @@ final class StreamArchiveTest {
                                 .as(name + " at " + at + ", bit " + bit)
                                 .isEqualTo(content);
                     } catch (DamagedArchiveException e) {
-                        assertThat(e).hasMessageMatching("(is|was|holds|has) .*");
+                        assertThat(e).hasMessage(e.damage().description());
                     }
                 }
             }
