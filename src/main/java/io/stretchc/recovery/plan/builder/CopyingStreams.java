@@ -40,7 +40,7 @@ final class CopyingStreams {
         return !stream.config().sources().isEmpty();
     }
 
-    private static List<String> originsOf(StreamState stream) {
+    static List<String> originsOf(StreamState stream) {
         ParsedStreamConfig config = stream.config().parsed();
         return Stream.concat(config.mirror().stream(), config.sources().stream())
                 .map(StreamSource::name)

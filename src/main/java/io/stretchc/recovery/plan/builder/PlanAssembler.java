@@ -53,6 +53,7 @@ final class PlanAssembler {
     private final PlanningContext context;
     private final Scenario scenario;
     private final PlanFindings findings;
+    private final PlanBuilder builder;
     private final StepSequence sequence;
     private final StreamSteps streamSteps;
     private final ProjectedState projected;
@@ -62,6 +63,7 @@ final class PlanAssembler {
         this.context = context;
         this.scenario = scenario;
         this.findings = findings;
+        this.builder = builder;
         sequence = builder.sequence();
         streamSteps = builder.streams();
         projected = builder.projected();
@@ -71,6 +73,7 @@ final class PlanAssembler {
     Plan assemble(Strategy strategy) {
         insertResumeCopyingSteps();
         insertLeaderMovesForCopyingStreams();
+        new OriginsFirst(context, builder).reorderLeaderMoves();
         List<Step> steps = sequence.steps();
         var consumerLosses = new ConsumerLosses(context, scenario, steps);
         StepId pointOfNoReturn = steps.stream()

@@ -50,6 +50,18 @@ final class StepSequence {
         }
     }
 
+    /** Takes steps out of the sequence, and calls {@code addSteps} where the step {@code position} ends. */
+    void replaceAt(Step position, Set<Step> removed, Runnable addSteps) {
+        insertAfterEach(step -> {
+            if (removed.contains(step)) {
+                steps.remove(steps.size() - 1);
+            }
+            if (step.equals(position)) {
+                addSteps.run();
+            }
+        });
+    }
+
     /** Returns an id that no other step has, by appending {@code ~2}, {@code ~3} and so on if necessary. */
     StepId allocateId(String baseId) {
         String sanitized = ILLEGAL_ID_CHARACTER.matcher(baseId).replaceAll("_");

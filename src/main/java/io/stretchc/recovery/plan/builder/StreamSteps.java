@@ -337,6 +337,15 @@ public final class StreamSteps {
                         "While messages arrive, it stops copying when it gets its second replica. Another leader copies again.");
     }
 
+    /** Adds a step-down of copying streams whose leaders may have asked the origin while it changed its leader. */
+    void addResumeAfterLeaderChange(StreamId origin, List<String> copyingStreams) {
+        resumeCopying(origin, copyingStreams)
+                .ensures(new StreamCurrent(origin, 1, 0))
+                .addWithReason(
+                        "These streams copy from it. A leader that asks it while it changes its own leader receives"
+                                + " nothing for more than 30 s, so they get their leaders after it.");
+    }
+
     /** Makes the leaders of copying streams step down, because a new leader contacts its origin immediately. */
     StepDraft resumeCopying(StreamId origin, List<String> copyingStreams) {
         String[] stepDowns = copyingStreams.stream()

@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.World;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
+import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.Violation;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** When an origin moves, its mirrors and sourcing streams must resume without waiting for a timeout. */
 class ResumeCopyingTest {
+    private static final String MIRRORS_FOO = ",\"mirror\":{\"name\":\"foo\"}";
+
     private static Plan recover(World world) {
         return LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
     }
@@ -137,6 +145,120 @@ class ResumeCopyingTest {
         assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
+    }
+
+    /** A new leader that asks its origin while that changes its leader receives nothing for 30 s (2.14.10). */
+    @Test
+    void scaledUpCopyingStreamsStepDownAgainAfterLeaderOfOriginMoved() {
+        World world = withMisplacedOrigin();
+        for (String name : List.of("mirror", "taker")) {
+            var copy = new World.Stream("us_1");
+            copy.replicas = 1;
+            copy.placement = List.of("dc:1");
+            copy.more = (name.equals("mirror") ? MIRRORS_FOO : ",\"sources\":[{\"name\":\"foo\"}]")
+                    + ",\"num_replicas\":1,\"metadata\":{\"stretchc.former_replicas\":\"3\",\"stretchc.given_replicas\":\"1\"}";
+            world.with(name, copy);
+        }
+
+        Plan plan = convergeAndProve(world);
+
+        assertThat(LostSite.ids(plan))
+                .contains("resume-APP-mirror", "resume-APP-taker")
+                .endsWith("lead-APP-foo", "resume-APP-foo", "lead-meta", "verify");
+        assertThat(plan.steps())
+                .extracting(Step::action)
+                .contains(new ResumeSourcing(new StreamId("APP", "foo"), List.of("mirror", "taker")));
+    }
+
+    @Test
+    void leadersMoveFromOriginToCopiesWhateverTheirNames() {
+        World world = withMisplacedOrigin()
+                .with("b", misplaced(MIRRORS_FOO))
+                .with("a", misplaced(",\"mirror\":{\"name\":\"b\"}"));
+
+        assertThat(LostSite.ids(convergeAndProve(world)))
+                .containsExactly(
+                        "census",
+                        "lead-APP-foo",
+                        "resume-APP-foo",
+                        "lead-APP-b",
+                        "resume-APP-b",
+                        "lead-APP-a",
+                        "lead-meta",
+                        "verify");
+    }
+
+    @Test
+    void createdMirrorStepsDownAfterLeaderOfOriginMoved() {
+        String origin = "replicas: 3, placement: ha1 }\n";
+        ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH.replace(
+                origin,
+                origin + "  - { name: copy, account: APP, mirror: { name: foo }, replicas: 3, placement: ha1 }\n"));
+        World world = World.healthy();
+        world.stream("foo").leader = "us_1";
+
+        Plan plan = LostSite.planned(LostSite.result(world, topology, LostSite.change(List.of(), List.of()), null));
+
+        assertThat(LostSite.ids(plan))
+                .containsSubsequence("create-APP-copy", "lead-APP-foo", "resume-APP-foo", "lead-APP-copy");
+    }
+
+    @Test
+    void streamsThatSourceEachOtherKeepTheirLeaderMoves() {
+        World world = World.healthy()
+                .with("a", misplaced(",\"sources\":[{\"name\":\"b\"}]"))
+                .with("b", misplaced(",\"sources\":[{\"name\":\"a\"}]"));
+
+        assertThat(LostSite.ids(convergeAndProve(world)))
+                .containsExactly("census", "lead-APP-a", "resume-APP-a", "lead-APP-b", "lead-meta", "verify");
+    }
+
+    @Test
+    void copyingStreamThatKeepsItsLeaderDoesNotStepDown() {
+        var copy = new World.Stream("emea_1", "us_1", "us_2");
+        copy.more = MIRRORS_FOO;
+
+        assertThat(LostSite.ids(convergeAndProve(withMisplacedOrigin().with("copy", copy))))
+                .containsExactly("census", "lead-APP-foo", "lead-meta", "verify");
+    }
+
+    @Test
+    void stepDownAfterLeaderMoveOfCopyingStreamItselfIsUnsafe() {
+        World world = withMisplacedOrigin().with("copy", misplaced(MIRRORS_FOO));
+        Plan plan = convergeAndProve(world);
+        Step stepDown = plan.steps().get(LostSite.ids(plan).indexOf("resume-APP-foo"));
+        Step leaderMove = plan.steps().get(LostSite.ids(plan).indexOf("lead-APP-copy"));
+        Map<Step, Step> swapped = Map.of(stepDown, leaderMove, leaderMove, stepDown);
+
+        assertThat(violations(world, AlteredPlans.steps(plan, step -> swapped.getOrDefault(step, step))))
+                .extracting(Violation::rule)
+                .contains(SafetyRule.LEADERS_LAST);
+    }
+
+    private static World withMisplacedOrigin() {
+        World world = World.healthy();
+
+        world.stream("foo").leader = "us_1";
+        return world;
+    }
+
+    /** A stream whose leader is outside its preferred site. */
+    private static World.Stream misplaced(String settings) {
+        var stream = new World.Stream("us_1", "emea_1", "us_2");
+        stream.more = settings;
+        return stream;
+    }
+
+    private static Plan convergeAndProve(World world) {
+        Plan plan =
+                LostSite.planned(LostSite.result(world, World.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
+        assertThat(violations(world, plan)).isEmpty();
+        return plan;
+    }
+
+    private static List<Violation> violations(World world, Plan plan) {
+        return Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
+                .violations();
     }
 
     /** A stream that an evacuation has brought to {@code us}. */
