@@ -270,12 +270,12 @@ public final class PlanCreator {
     }
 
     private ExitCode reportRefusal(PlanResult.Refused refused) {
-        for (Refusal reason : refused.reasons()) {
-            LOG.debug("Refused for {}", reason.reason());
-            Refusal refusal = reason.withCommandArguments(commandArguments());
+        for (Refusal refusal : refused.reasons()) {
+            LOG.debug("Refused for {}", refusal.reason());
             console.say("refused: " + refusal.problem());
-            if (!refusal.remedy().isEmpty()) {
-                console.say("  " + refusal.remedy());
+            String remedy = refusal.suggestedRemedy().render(commandArguments());
+            if (!remedy.isEmpty()) {
+                console.say("  " + remedy);
             }
         }
         return ExitCode.REFUSED;

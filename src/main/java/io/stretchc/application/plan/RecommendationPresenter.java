@@ -18,6 +18,7 @@ import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.diagnosis.Decision;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.simulate.PlanVerifier;
@@ -89,7 +90,7 @@ public record RecommendationPresenter(
         Recommendation recommendation = decide(selector);
         if (recommendation instanceof Proposal proposal) {
             console.say(proposal.reason());
-            return new PlanResult.Planned(proposal.plan());
+            return proposal.result();
         }
         return recommendation instanceof LossQuestion question ? ask(question) : (PlanResult) recommendation;
     }
@@ -194,13 +195,14 @@ public record RecommendationPresenter(
     }
 
     private String describe(Refusal refusal) {
-        return refusal.problem() + " "
-                + refusal.withCommandArguments(commandArguments).remedy();
+        return refusal.problem() + " " + refusal.suggestedRemedy().render(commandArguments);
     }
 
     private static NextStep manualStep(String text, Refusal refusal) {
         List<ServerName> servers = refusal.serversWithoutStandIn();
-        return servers.isEmpty() ? NextStep.manual(text) : NextStep.declareStandIns(text, servers);
+        return servers.isEmpty()
+                ? NextStep.manual(text, refusal.suggestedRemedy())
+                : NextStep.declareStandIns(text, servers);
     }
 
     private String planCommand(String option, SiteName scope) {
@@ -208,6 +210,6 @@ public record RecommendationPresenter(
     }
 
     private String planCommand(String options) {
-        return "stretchc plan " + options + commandArguments + " -o plan.yaml";
+        return SuggestedCommands.PLAN_COMMAND + options + commandArguments + " -o plan.yaml";
     }
 }

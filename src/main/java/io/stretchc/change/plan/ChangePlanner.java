@@ -221,7 +221,7 @@ public final class ChangePlanner {
                 %s [was|were] removed from the meta group, probably by a recovery. Old stores may have messages that no
                 other server has.
 
-                Do not start %s by hand. Bring %s back with `stretchc plan restore --site %s`, or remove %s from the
+                Do not start %s by hand. Bring %s back with `stretchc plan restore --site %s TOPOLOGY`, or remove %s from the
                 topology.""", removed, them, them, site, them));
     }
 

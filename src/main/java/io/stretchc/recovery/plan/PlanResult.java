@@ -4,8 +4,21 @@ import java.util.List;
 
 /** The result of planning one scenario: a plan, a refusal, or nothing to do. */
 public sealed interface PlanResult extends Recommendation {
-    /** The planner created a plan. It has not been simulated unless it came from a {@code PlanVerifier}. */
-    record Planned(Plan plan) implements PlanResult {}
+    /**
+     * The planner created a plan. It has not been simulated unless it came from a {@code PlanVerifier}.
+     *
+     * @param warnings the warnings of the plan with their kinds, in the same order
+     */
+    record Planned(Plan plan, List<PlanWarning> warnings) implements PlanResult {
+        /** Wraps a plan that was read from a file or built by hand, so that the kinds of its warnings are unknown. */
+        public Planned(Plan plan) {
+            this(
+                    plan,
+                    plan.warnings().stream()
+                            .map(text -> new PlanWarning(WarningKind.UNCLASSIFIED, text))
+                            .toList());
+        }
+    }
 
     /** No plan is possible. There is at least one reason, and the first is the most important. */
     record Refused(List<Refusal> reasons) implements PlanResult {}

@@ -12,7 +12,11 @@ public sealed interface Recommendation permits Recommendation.Proposal, Recommen
      *
      * @param reason the sentences that tell the operator why
      */
-    record Proposal(String reason, Plan plan) implements Recommendation {}
+    record Proposal(String reason, PlanResult.Planned result) implements Recommendation {
+        public Plan plan() {
+            return result.plan();
+        }
+    }
 
     /**
      * Only the operator knows whether unreachable servers are permanently lost. Each answer has a plan, or a refusal.

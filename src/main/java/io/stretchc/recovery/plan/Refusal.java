@@ -2,56 +2,59 @@ package io.stretchc.recovery.plan;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.cluster.status.Remedy;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A reason why there is no plan. Programs act on the reason and the servers; the texts are for display.
  *
  * @param problem the problem, with its names and numbers
- * @param remedy the remedy; empty if the description of the problem contains it
+ * @param suggestedRemedy the remedy; its text is empty if the description of the problem contains it
  * @param serversWithoutStandIn the lost servers for which the topology must declare stand-ins before there can be a
  *     plan; empty if the refusal is about something else
  */
-public record Refusal(Reason reason, String problem, String remedy, List<ServerName> serversWithoutStandIn) {
-    private static final Pattern COMMAND = Pattern.compile("`(stretchc (?:plan|status)(?: [^`]*)?)`");
-
-    public Refusal(Reason reason, String problem, String remedy) {
+public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, List<ServerName> serversWithoutStandIn) {
+    public Refusal(Reason reason, String problem, Remedy remedy) {
         this(reason, problem, remedy, List.of());
+    }
+
+    /** Creates a refusal whose remedy is always shown as it is. */
+    public Refusal(Reason reason, String problem, String remedy) {
+        this(reason, problem, Remedy.literal(remedy));
     }
 
     /**
      * Creates a refusal from a template, which is filled in by {@link Messages#format}.
      *
-     * @param text the problem, then an empty line, then the remedy
+     * @param text the problem, then an empty line, then the remedy, whose {@code plan} and {@code status} commands end
+     *     with the placeholder of {@link Remedy}
      */
     @FormatMethod
     public static Refusal of(Reason reason, @FormatString String text, @Nullable Object... values) {
+        Refusal literal = ofLiteral(reason, text, values);
+        return new Refusal(reason, literal.problem(), new Remedy(literal.remedy()));
+    }
+
+    /**
+     * Like {@link #of}, but the remedy has no placeholder. Use it if a command in the remedy has the name of a stream,
+     * or if the operator is to fill in {@code TOPOLOGY}.
+     */
+    @FormatMethod
+    public static Refusal ofLiteral(Reason reason, @FormatString String text, @Nullable Object... values) {
         String[] parts = Messages.format(text, values).split("\n\n", 2);
         return new Refusal(reason, parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
+    /** Returns the remedy for a reader whose topology file and connection options are not known. */
+    public String remedy() {
+        return suggestedRemedy.renderWithoutArguments();
+    }
+
     public Refusal withServersWithoutStandIn(List<ServerName> servers) {
-        return new Refusal(reason, problem, remedy, servers);
-    }
-
-    /**
-     * Returns this refusal with complete commands in its remedy, which the operator can paste into a shell.
-     *
-     * @param arguments what every command for this cluster ends with: the topology file and the connection options
-     */
-    public Refusal withCommandArguments(String arguments) {
-        String completed = COMMAND.matcher(remedy)
-                .replaceAll(match -> Matcher.quoteReplacement("`" + appendOnce(match.group(1), " " + arguments) + "`"));
-        return new Refusal(reason, problem, completed, serversWithoutStandIn);
-    }
-
-    private static String appendOnce(String command, String suffix) {
-        return command.endsWith(suffix) ? command : command + suffix;
+        return new Refusal(reason, problem, suggestedRemedy, servers);
     }
 
     /** The kinds of reasons. */
@@ -64,18 +67,56 @@ public record Refusal(Reason reason, String problem, String remedy, List<ServerN
         SPLIT_BRAIN,
         /** A server that was declared lost is running. */
         LOST_SERVER_RUNNING,
+        /** A server that is to be replaced is running. */
+        REPLACED_SERVER_RUNNING,
+        /** A site is to be restored under new names, but its servers run and are still members. */
+        SITE_NOT_GIVEN_UP,
+        /** A site is to be restored under new names, but servers that were removed run under the former ones. */
+        FORMER_NAME_RUNNING,
+        /** Servers accept connections, but cannot be reached through the cluster. */
+        PARTITIONED,
+        /** The topology lacks the generations under which servers run, or ran. */
+        OUTDATED_NAMES,
+        /** A member that must return is no longer declared, so it has no configuration. */
+        CONFIGURATION_UNKNOWN,
+        /** A server runs with JetStream off because it was removed from the meta group. */
+        REMOVED_WHILE_RUNNING,
+        /** A readmission needs the restart of a follower, and every follower is needed for a quorum. */
+        NO_FOLLOWER_CAN_RESTART,
+        /** A server must stop, but a stream that it holds has empty peers. */
+        HOLDER_STILL_NEEDED,
+        /** The plan would discard the last replica that has the messages of a stream. */
+        LAST_REPLICA_AT_RISK,
+        /** The meta leader could give a replica to a dead peer that it has not marked as offline yet. */
+        DEAD_PEER_COUNTS_AS_ALIVE,
+        /** A stream is being moved, or lacks replicas. */
+        STREAM_NOT_SETTLED,
+        /** A stream has a quorum, but no leader. */
+        STREAM_WITHOUT_LEADER,
+        /** A stream of the server that is to be replaced has no quorum. */
+        STREAM_WITHOUT_QUORUM,
+        /** A stream of the server that is to be replaced has another unreachable peer. */
+        OTHER_PEER_UNREACHABLE,
+        /** A stream with two replicas needs a third during restarts, and no server can hold it. */
+        NO_THIRD_REPLICA,
+        /** A server does not report when it loaded its configuration, which is the only evidence of a reload. */
+        RELOAD_UNVERIFIABLE,
         /** An earlier failover, move or change must be finished first. */
         UNFINISHED,
         /** A server that must rejoin is not in the required state. */
         NOT_READY_TO_REJOIN,
-        /**
-         * It is unknown which servers are members, which process has a name, or when a server read its configuration.
-         */
+        /** It is unknown which servers are members, which process has a name, or what a server stores. */
         MEMBERS_UNCLEAR,
         /** A running server is not declared in the topology. */
         UNDECLARED_SERVER,
-        /** The versions are too old, or cannot be reached from those that run. */
+        /** The running versions are too old for stretchc, or for the topology. */
         VERSIONS,
+        /** All servers run a newer version than the topology declares. */
+        DECLARED_VERSION_OUTDATED,
+        /** The target of an upgrade was never released. */
+        NO_SUCH_VERSION,
+        /** The target of an upgrade is older than a running version. */
+        DOWNGRADE,
         /** The servers run versions that need different procedures. */
         MIXED_VERSIONS,
         /** The technique does not work on this version, or not for this scenario. */
@@ -96,6 +137,8 @@ public record Refusal(Reason reason, String problem, String remedy, List<ServerN
         LEADER_BEHIND,
         /** There is no meta leader, and the scenario needs one. */
         NO_LEADER,
+        /** There is no meta leader, although enough members are reachable to elect one. */
+        ELECTION_PENDING,
         /** The snapshot contains something that no nats-server can have. */
         INCONSISTENT_SNAPSHOT,
         /** All servers of a site are unreachable, which needs a failover. */

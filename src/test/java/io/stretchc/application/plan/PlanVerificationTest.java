@@ -10,6 +10,7 @@ import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A plan that violates a safety rule never leaves the program, and is never replaced by another plan. */
 class PlanVerificationTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("bug-report");
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
 
     @TempDir
@@ -72,9 +74,8 @@ class PlanVerificationTest {
 
         assertThat(make(planted)).isEqualTo(ExitCode.BUG);
         assertThat(out.toString()).isEmpty();
-        assertThat(err.toString())
-                .contains("bug in stretchc")
-                .contains("SPLIT, step `start-emea_4`: two parts of it could each elect");
+        assertThat(err.toString()).contains("SPLIT", "`start-emea_4`", "two parts of it could each elect");
+        GOLDEN.assertMatches("violation at a step", err.toString().strip());
     }
 
     @Test
@@ -97,7 +98,7 @@ class PlanVerificationTest {
         assertThat(make(PlanVerificationTest::missEndState)).isEqualTo(ExitCode.BUG);
 
         assertThat(work.resolve("plan.yaml")).doesNotExist();
-        assertThat(err.toString()).contains("END, the end: nobody leads");
+        GOLDEN.assertMatches("violation at the end", err.toString().strip());
     }
 
     @Test
@@ -115,7 +116,7 @@ class PlanVerificationTest {
         assertThat(code).isEqualTo(ExitCode.BUG);
         assertThat(simulated).hasSize(1);
         assertThat(out.toString()).isEmpty();
-        assertThat(err.toString()).contains("END, the end");
+        assertThat(err.toString()).contains("END", "nobody leads");
     }
 
     private static Proof missEndState(World start, Plan plan) {

@@ -5,6 +5,7 @@ import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Creates faulty variants of plans, which the planner would never produce. */
@@ -21,10 +22,11 @@ public final class AlteredPlans {
     }
 
     public static Plan without(Plan plan, Step step) {
-        return plan(
-                plan,
-                plan.losses(),
-                plan.steps().stream().filter(s -> !s.equals(step)).toList());
+        return onlySteps(plan, other -> !other.equals(step));
+    }
+
+    public static Plan onlySteps(Plan plan, Predicate<Step> filter) {
+        return plan(plan, plan.losses(), plan.steps().stream().filter(filter).toList());
     }
 
     private static Plan plan(Plan plan, List<LossEntry> losses, List<Step> steps) {

@@ -6,8 +6,14 @@ import io.stretchc.change.stop.StopCheck;
 import io.stretchc.change.stop.StopTolerance;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.ConfigComparison;
+import io.stretchc.cluster.status.Finding;
+import io.stretchc.cluster.status.HealthChecks;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.Verdict;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -47,8 +53,15 @@ final class ConnectedClustersTest {
 
     @Test
     void sharedMetaLeaderHasNoPreferredSite() {
-        assertThat(World.healthy().claimedBy("us_2").status().toString()).contains("its leader belongs in");
-        assertThat(superCluster().claimedBy("us_2").status().toString()).doesNotContain("its leader belongs in");
+        assertThat(misplacedLeaders(World.healthy().claimedBy("us_2"))).isNotEmpty();
+        assertThat(misplacedLeaders(superCluster().claimedBy("us_2"))).isEmpty();
+    }
+
+    private static List<Finding> misplacedLeaders(World world) {
+        var context = new CheckContext(World.TOPOLOGY, world.snapshot(), null, null, ConfigComparison.UNKNOWN);
+        return HealthChecks.evaluateInvariants(context).stream()
+                .filter(finding -> finding.invariant() == Invariant.IV208 && finding.verdict() == Verdict.BROKEN)
+                .toList();
     }
 
     @Test
@@ -61,8 +74,7 @@ final class ConnectedClustersTest {
 
         PlanResult result = Planner.plan(input, lost);
 
-        assertThat(((PlanResult.Planned) result).plan().warnings())
-                .anyMatch(w -> w.contains("nobody here sees its streams"));
+        assertThat(Warnings.only(result, WarningKind.CONNECTED_CLUSTER_UNSEEN)).contains("`apac_3`");
     }
 
     @Test

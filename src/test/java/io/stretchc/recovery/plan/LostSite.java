@@ -194,6 +194,19 @@ public final class LostSite {
         return ((PlanResult.Refused) result).reasons();
     }
 
+    /** Returns the only refusal of a result, which must have this reason. */
+    public static Refusal refusedFor(Refusal.Reason reason, PlanResult result) {
+        List<Refusal> refusals = refused(result);
+        assertThat(refusals).extracting(Refusal::reason).containsExactly(reason);
+        return refusals.get(0);
+    }
+
+    /** Returns why a result has nothing to do, and fails for any other result. */
+    public static String nothingToDo(PlanResult result) {
+        assertThat(result).isInstanceOf(PlanResult.NothingToDo.class);
+        return ((PlanResult.NothingToDo) result).why();
+    }
+
     public static List<String> ids(Plan plan) {
         return plan.steps().stream().map(s -> s.id().text()).toList();
     }

@@ -99,11 +99,16 @@ public class OddSnapshotsTest {
                         .as("seed %d, %s: %s%n%s", seed, scenario, LostSite.ids(planned.plan()), Oddity.summarize(odd))
                         .doesNotThrowAnyException();
             } else if (result instanceof PlanResult.Refused refused) {
-                assertThat(refused.reasons())
-                        .isNotEmpty()
-                        .allSatisfy(r -> assertThat(r.remedy()).isNotEmpty());
+                assertThat(refused.reasons()).isNotEmpty().allSatisfy(OddSnapshotsTest::assertHasCompleteRemedy);
             }
         }
+    }
+
+    /** The operator can paste every suggested {@code plan} and {@code status} command into a shell. */
+    private static void assertHasCompleteRemedy(Refusal refusal) {
+        assertThat(refusal.suggestedRemedy().render("prod.yaml"))
+                .isNotEmpty()
+                .doesNotContainPattern("`stretchc (plan|status)[^`]*(?<! prod\\.yaml)`");
     }
 
     private static io.stretchc.cluster.status.World healthy(String version) {

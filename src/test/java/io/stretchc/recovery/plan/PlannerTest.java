@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * LostSite}.
  */
 class PlannerTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("failover");
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
     private static final Scenario BRIDGE = new Scenario.Bridge(new SiteName("us"));
 
@@ -115,8 +117,9 @@ class PlannerTest {
                         "await-APP-foo~2",
                         "lead-meta",
                         "verify");
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("EMPTY"));
-        assertThat(loss(plan, "usr3").reason()).contains("EMPTY");
+        assertThat(Warnings.kinds(recovery(version))).contains(WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY);
+        GOLDEN.assertMatches(
+                "loss of a stream that stand-ins revive", loss(plan, "usr3").reason());
     }
 
     @Test
@@ -181,9 +184,9 @@ class PlannerTest {
 
     @Test
     void unaffectedSingleReplicaStreamCausesWarning() {
-        assertThat(LostSite.recover("2.10.27").warnings())
-                .contains("1 stream has a single replica, on a survivor, and is not affected; no other server has it:"
-                        + " `APP/r1em`.");
+        assertThat(Warnings.only(recovery("2.10.27"), WarningKind.SINGLE_REPLICA_SURVIVES))
+                .contains("`APP/r1em`")
+                .containsOnlyOnce("APP/");
     }
 
     @Test
@@ -198,9 +201,8 @@ class PlannerTest {
         World world = LostSite.of("2.10.27");
         world.stream("foo").messages.put("emea_1", 400_000_000L);
 
-        assertThat(LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null))
-                        .warnings())
-                .contains("Moving streams copies up to 12 GB between servers, which takes 3 min at 100 MB/s.");
+        assertThat(Warnings.only(LostSite.result(world, LostSite.RICH, RECOVER, null), WarningKind.LARGE_TRANSFER))
+                .contains("12 GB", "3 min");
     }
 
     @Test
@@ -272,9 +274,9 @@ class PlannerTest {
         near.server("emea_2").version = "2.10.27";
 
         assertThat(reasons(world, RECOVER)).containsExactly(Reason.MIXED_VERSIONS);
-        Plan plan = LostSite.planned(LostSite.result(near, LostSite.RICH, RECOVER, null));
-        assertThat(plan.version()).hasToString("2.10.27");
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("for the oldest"));
+        PlanResult result = LostSite.result(near, LostSite.RICH, RECOVER, null);
+        assertThat(LostSite.planned(result).version()).hasToString("2.10.27");
+        assertThat(Warnings.only(result, WarningKind.MIXED_VERSIONS)).contains("2.10.27", "2.11.17");
     }
 
     @ParameterizedTest
@@ -283,12 +285,9 @@ class PlannerTest {
         Plan plan = LostSite.recover(newer);
 
         assertThat(LostSite.ids(plan)).isEqualTo(LostSite.ids(LostSite.recover(known)));
-        assertThat(plan.warnings())
-                .filteredOn(warning -> warning.contains(newer))
-                .singleElement()
-                .asString()
-                .contains("is unknown", "behaves like " + known);
-        assertThat(LostSite.recover(known).warnings()).noneMatch(w -> w.contains("is unknown"));
+        assertThat(Warnings.only(recovery(newer), WarningKind.UNKNOWN_RUNNING_VERSION))
+                .containsSubsequence(newer, known);
+        assertThat(Warnings.kinds(recovery(known))).doesNotContain(WarningKind.UNKNOWN_RUNNING_VERSION);
     }
 
     @Test
@@ -309,11 +308,12 @@ class PlannerTest {
 
     @Test
     void bridgeStartsArbiterAndNeitherRemovesNorMoves() {
-        Plan plan = LostSite.planned(LostSite.result(LostSite.of("2.10.27"), LostSite.RICH, BRIDGE, null));
+        PlanResult result = LostSite.result(LostSite.of("2.10.27"), LostSite.RICH, BRIDGE, null);
+        Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).containsExactly("census", "attest-us", "start-emea_4", "await-leader", "verify");
         assertThat(plan.pointOfNoReturn()).isNull();
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("do not remove its servers"));
+        assertThat(Warnings.kinds(result)).contains(WarningKind.NO_CHANGES_UNTIL_SITE_RETURNS);
     }
 
     @Test
@@ -323,10 +323,11 @@ class PlannerTest {
 
     @Test
     void bridgeWithRescueWarnsOfFiveMinuteLimit() {
-        Plan plan = LostSite.planned(LostSite.result(LostSite.of("2.15.1"), LostSite.RICH, BRIDGE, null));
+        PlanResult result = LostSite.result(LostSite.of("2.15.1"), LostSite.RICH, BRIDGE, null);
+        Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).containsExactly("census", "attest-us", "rescue", "await-leader", "verify");
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("five minutes"));
+        assertThat(Warnings.kinds(result)).contains(WarningKind.RESCUE_EXPIRES);
     }
 
     @Test
@@ -403,11 +404,8 @@ class PlannerTest {
         return world.with("orders", orders);
     }
 
-    private static String why(Plan plan, String stream) {
-        return plan.losses().stream()
-                .filter(l -> l.stream().equals(stream))
-                .map(LossEntry::reason)
-                .collect(java.util.stream.Collectors.joining());
+    private static PlanResult recovery(String version) {
+        return LostSite.result(LostSite.of(version), LostSite.RICH, RECOVER, null);
     }
 
     @ParameterizedTest
@@ -415,11 +413,14 @@ class PlannerTest {
     void streamRevivedEmptyByRemovalsIsInLossReport(String version) {
         World world = withOrders(version, "us_1", "us_2", "us_3");
 
-        Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
+        PlanResult result = LostSite.result(world, LostSite.RICH, RECOVER, null);
+        Plan plan = LostSite.planned(result);
 
-        assertThat(why(plan, "orders")).contains("When the lost servers are removed, it comes back EMPTY");
-        assertThat(why(plan, "usr3")).doesNotContain("EMPTY");
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("`orders`") && w.contains("comes back EMPTY"));
+        assertThat(Warnings.only(result, WarningKind.STREAM_REVIVED_EMPTY)).contains("`orders`");
+        GOLDEN.assertMatches(
+                "loss of a stream that removals revive", loss(plan, "orders").reason());
+        GOLDEN.assertMatches(
+                "loss of a stream that stays unavailable", loss(plan, "usr3").reason());
     }
 
     @Test
@@ -428,9 +429,9 @@ class PlannerTest {
         world.withMetaMembers(3, "emea_1", "emea_2", "us_1").claimedBy("emea_1");
 
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, RECOVER, null)))
-                .anyMatch(r -> r.reason() == Refusal.Reason.SURVIVORS_MISSING
+                .anyMatch(r -> r.reason() == Reason.LAST_REPLICA_AT_RISK
                         && r.problem().contains("`orders`")
-                        && r.remedy().equals("Start `emea_3` first."));
+                        && r.remedy().contains("`emea_3`"));
     }
 
     @Test
@@ -443,20 +444,30 @@ class PlannerTest {
     }
 
     @Test
+    void recoveryOfHundredsOfStreamsHasAllSteps() {
+        assertRecoveryHasAllSteps(500);
+    }
+
+    @Test
+    @Tag("exhaustive")
     void recoveryOfTenThousandStreamsHasAllSteps() {
+        assertRecoveryHasAllSteps(10_000);
+    }
+
+    private static void assertRecoveryHasAllSteps(int streams) {
         World world = LostSite.of("2.10.27");
-        for (int i = 0; i < 10_000; i++) {
+        for (int i = 0; i < streams; i++) {
             var stream = new World.Stream("emea_1", "us_1", "us_2");
             stream.leader = null;
             stream.messages.remove("us_1");
             stream.messages.remove("us_2");
             world.with("s" + i, stream);
         }
-        var snapshot = new PlanInput(LostSite.RICH, new Plan.Source("t.yaml", "t"), world.snapshot(), "s", null);
+        var input = new PlanInput(LostSite.RICH, new Plan.Source("t.yaml", "t"), world.snapshot(), "s", null);
 
-        Plan plan = LostSite.planned(Planner.plan(snapshot, RECOVER));
+        Plan plan = LostSite.planned(Planner.plan(input, RECOVER));
 
-        assertThat(plan.steps()).hasSizeGreaterThan(20_000);
+        assertThat(plan.steps()).hasSizeGreaterThan(2 * streams);
     }
 
     /** nats-server exits at once if a file that its configuration includes is missing. */
@@ -469,8 +480,7 @@ class PlannerTest {
         Plan plan = LostSite.planned(LostSite.result(LostSite.of("2.10.27"), topology, RECOVER, null));
 
         assertThat(step(plan, "start-emea_4").byHand().instructions())
-                .contains(
-                        "put `app.conf`, `secrets` into OUT/STRETCH, beside `accounts.conf`; then start `nats-server -c");
+                .containsSubsequence("`app.conf`", "`secrets`", "OUT/STRETCH", "`accounts.conf`", "`nats-server -c");
     }
 
     @Test
@@ -518,10 +528,12 @@ class PlannerTest {
                 .withMetaMembers(6); // as in earlier snapshots
         world.stream("foo").leader = null;
 
-        Plan plan = LostSite.planned(LostSite.result(world, one, RECOVER, null));
+        PlanResult result = LostSite.result(world, one, RECOVER, null);
+        Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("start-emea_4", "remove-us_3").doesNotContain("remove-emea_9");
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("It suggests that `emea_9` never joined."));
+        assertThat(Warnings.only(result, WarningKind.SERVERS_ASSUMED_NOT_JOINED))
+                .contains("`emea_9`");
 
         assertThat(LostSite.refused(LostSite.result(world, two, RECOVER, null)))
                 .extracting(Refusal::reason)

@@ -2,18 +2,29 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.plan.context.SuggestedCommands;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RefusalTest {
-    /** A refusal that is nested in another one gets its command arguments twice. */
     @Test
-    void suggestedCommandGetsTopologyArgumentOnlyOnce() {
-        var refusal =
-                new Refusal(Refusal.Reason.TECHNIQUE, "No.", "Type `stretchc plan --lost us`, or `nats server ls`.");
+    void suggestedCommandGetsArgumentsWhenRemedyIsRendered() {
+        Refusal refusal = Refusal.of(
+                Refusal.Reason.TECHNIQUE,
+                "No.\n\nType %s, or `nats server ls`.",
+                SuggestedCommands.plan("--lost", List.of("us")));
 
-        Refusal once = refusal.withCommandArguments("prod.yaml");
+        assertThat(refusal.suggestedRemedy().render("prod.yaml"))
+                .isEqualTo("Type `stretchc plan --lost us prod.yaml`, or `nats server ls`.");
+        assertThat(refusal.remedy()).isEqualTo("Type `stretchc plan --lost us`, or `nats server ls`.");
+    }
 
-        assertThat(once.remedy()).isEqualTo("Type `stretchc plan --lost us prod.yaml`, or `nats server ls`.");
-        assertThat(once.withCommandArguments("prod.yaml")).isEqualTo(once);
+    @Test
+    void literalRemedyIsNeverChanged() {
+        Refusal refusal = Refusal.ofLiteral(Refusal.Reason.TECHNIQUE, "No.\n\nType `nats stream info %s`.", "TOPOLOGY");
+
+        assertThat(refusal.suggestedRemedy().render("prod.yaml"))
+                .isEqualTo(refusal.remedy())
+                .isEqualTo("Type `nats stream info TOPOLOGY`.");
     }
 }

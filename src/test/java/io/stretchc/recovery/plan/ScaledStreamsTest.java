@@ -16,6 +16,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,11 +31,24 @@ class ScaledStreamsTest {
     private static final Scenario UPGRADE =
             new Scenario.Upgrade(ServerVersion.parse("2.12.15").orElseThrow(), false);
 
-    private static List<String> steps(Plan plan, String id) {
-        return plan.steps().stream()
-                .filter(s -> s.id().text().startsWith(id))
-                .map(s -> s.action().title())
+    /** Returns the numbers of replicas to which a plan scales a stream, in order. */
+    private static List<Integer> scalings(Plan plan, String stream) {
+        return scaleActions(plan).stream()
+                .filter(scale -> scale.stream().name().equals(stream))
+                .map(ScaleStream::replicas)
                 .toList();
+    }
+
+    private static List<ScaleStream> scaleActions(Plan plan) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .filter(ScaleStream.class::isInstance)
+                .map(ScaleStream.class::cast)
+                .toList();
+    }
+
+    private static ScaleStream scale(String stream, int replicas) {
+        return new ScaleStream(new StreamId("APP", stream), replicas);
     }
 
     @Test
@@ -41,9 +56,7 @@ class ScaledStreamsTest {
         Plan plan = LostSite.planned(
                 LostSite.result(LostSite.five("2.10.27"), LostSite.RICH, new Scenario.Recover(US), null));
 
-        assertThat(steps(plan, "scale-APP-five"))
-                .containsExactly(
-                        "Scale the stream five of APP to 2 replicas", "Scale the stream five of APP to 3 replicas");
+        assertThat(scalings(plan, "five")).containsExactly(2, 3);
         assertThat(LostSite.ids(plan)).containsSubsequence("scale-APP-five", "remove-us_1", "scale-APP-five~2");
         Step first = plan.steps().get(LostSite.ids(plan).indexOf("scale-APP-five"));
         assertThat(first.before())
@@ -63,9 +76,7 @@ class ScaledStreamsTest {
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null));
 
-        assertThat(steps(plan, "scale-APP-one"))
-                .containsExactly(
-                        "Scale the stream one of APP to 2 replicas", "Scale the stream one of APP to 1 replica");
+        assertThat(scalings(plan, "one")).containsExactly(2, 1);
         assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
@@ -103,7 +114,7 @@ class ScaledStreamsTest {
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null));
 
-        assertThat(steps(plan, "retag-")).isEmpty();
+        assertThat(LostSite.ids(plan)).noneMatch(id -> id.startsWith("retag-"));
     }
 
     /** The lost arbiter counts like the servers of its site, and is removed when they are back. */
@@ -138,7 +149,7 @@ class ScaledStreamsTest {
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Restore(US), null));
 
-        assertThat(steps(plan, "scale-")).containsExactly("Scale the stream foo of APP to 3 replicas");
+        assertThat(scaleActions(plan)).containsExactly(scale("foo", 3));
     }
 
     /** The earlier plan recorded the number of replicas in the stream's metadata, because no topology declares it. */
@@ -152,12 +163,12 @@ class ScaledStreamsTest {
 
         assertThat(Expectation.FULLY_CONVERGED.describeViolations(
                         new CheckContext(LostSite.RICH, world.snapshot(), null, null, ConfigComparison.UNKNOWN)))
-                .containsExactly(
-                        "IV205 Streams have the configuration that belongs to them: stream APP/bar: A plan scaled"
-                                + " the stream from 3 to 2 replicas. `stretchc plan` scales it back once enough servers run.");
+                .singleElement()
+                .asString()
+                .containsSubsequence("IV205", "APP/bar", " 3 ", " 2 ", "`stretchc plan");
         Plan plan =
                 LostSite.planned(LostSite.result(world, LostSite.RICH, LostSite.change(List.of(), List.of()), null));
-        assertThat(steps(plan, "scale-")).containsExactly("Scale the stream bar of APP to 3 replicas");
+        assertThat(scaleActions(plan)).containsExactly(scale("bar", 3));
         assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
@@ -167,8 +178,8 @@ class ScaledStreamsTest {
     void manualScaleCommandRecordsFormerReplicas() {
         World world = LostSite.five("2.10.27");
         world.stream("five").more = ",\"num_replicas\":5";
-
-        Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null));
+        PlanResult result = LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null);
+        Plan plan = LostSite.planned(result);
 
         assertThat(plan.steps()
                         .get(LostSite.ids(plan).indexOf("scale-APP-five~2"))
@@ -177,7 +188,8 @@ class ScaledStreamsTest {
                 .singleElement()
                 .asString()
                 .contains("--replicas=3 --metadata=stretchc.former_replicas=5 --metadata=stretchc.given_replicas=3");
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("from 5 to 3 replicas") && w.contains("scales it back"));
+        assertThat(Warnings.texts(result, WarningKind.STREAM_SCALED_DOWN))
+                .anySatisfy(text -> assertThat(text).containsSubsequence("`five`", "5", "3"));
     }
 
     /** From 2.15 on its missing replicas come by themselves, and one of them is to lead. */
@@ -203,9 +215,7 @@ class ScaledStreamsTest {
         Plan plan =
                 LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Fallback(List.of(), false), null));
 
-        assertThat(steps(plan, "scale-"))
-                .containsExactly(
-                        "Scale the stream foo of APP to 2 replicas", "Scale the stream foo of APP to 3 replicas");
+        assertThat(scaleActions(plan)).containsExactly(scale("foo", 2), scale("foo", 3));
     }
 
     /** Half of the servers was taken away without being removed, and the new topology does not have them. */
@@ -241,9 +251,7 @@ class ScaledStreamsTest {
         for (Scenario scenario : List.of(LostSite.change(List.of(), List.of(new ServerName("us_1"))), UPGRADE)) {
             Plan plan = LostSite.planned(LostSite.result(world, World.TOPOLOGY, scenario, null));
 
-            assertThat(steps(plan, "scale-"))
-                    .containsExactly(
-                            "Scale the stream two of APP to 3 replicas", "Scale the stream two of APP to 2 replicas");
+            assertThat(scaleActions(plan)).containsExactly(scale("two", 3), scale("two", 2));
             assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
                             .violations())
                     .isEmpty();
@@ -255,9 +263,10 @@ class ScaledStreamsTest {
         World world = two();
         world.stream("two").placement = List.of("none:1");
 
-        assertThat(LostSite.refused(LostSite.result(world, World.TOPOLOGY, UPGRADE, null)))
-                .singleElement()
-                .satisfies(r -> assertThat(r.problem()).contains("`two` of `APP` has two replicas"));
+        assertThat(LostSite.refusedFor(
+                                Refusal.Reason.NO_THIRD_REPLICA, LostSite.result(world, World.TOPOLOGY, UPGRADE, null))
+                        .problem())
+                .contains("`two`", "`APP`");
     }
 
     /** The dead members still count for the quorum, so the meta group needs all remaining ones. */

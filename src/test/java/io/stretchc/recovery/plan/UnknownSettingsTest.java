@@ -27,6 +27,7 @@ class UnknownSettingsTest {
 
         assertThat(PlanPreconditions.refusals(PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS, context))
                 .singleElement()
-                .satisfies(r -> assertThat(r.problem()).contains("`a3` would not start", "`max_connect_line`"));
+                .returns(Refusal.Reason.VERSIONS, Refusal::reason)
+                .satisfies(r -> assertThat(r.problem()).contains("`a3`", "`max_connect_line`"));
     }
 }

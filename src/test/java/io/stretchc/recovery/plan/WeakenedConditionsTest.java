@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No condition after a step can be left out of a plan without the simulator noticing, unless others imply it. */
@@ -44,8 +46,29 @@ class WeakenedConditionsTest {
 
     @Test
     void everyPostconditionIsNeeded() {
+        assertThat(findImpliedConditions(sampledScenarios())).isSubsetOf(IMPLIED);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void onAllVersionsExactlyTheListedPostconditionsAreImplied() {
+        assertThat(findImpliedConditions(allScenarios())).isEqualTo(new TreeSet<>(IMPLIED));
+    }
+
+    @Test
+    void stepWithoutPostconditionsIsConfirmationOrCheck() {
+        assertOnlyConfirmationsAndChecksNeedNoPostcondition(sampledScenarios());
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void onAllVersionsStepWithoutPostconditionsIsConfirmationOrCheck() {
+        assertOnlyConfirmationsAndChecksNeedNoPostcondition(allScenarios());
+    }
+
+    private static Set<String> findImpliedConditions(List<PlannedScenario> scenarios) {
         var implied = new TreeSet<String>();
-        for (PlannedScenario scenario : scenarios()) {
+        for (PlannedScenario scenario : scenarios) {
             for (Step step : scenario.plan().steps()) {
                 for (Condition c : step.after()) {
                     var others = new ArrayList<>(step.after());
@@ -59,12 +82,11 @@ class WeakenedConditionsTest {
                 }
             }
         }
-        assertThat(implied).isEqualTo(new TreeSet<>(IMPLIED));
+        return implied;
     }
 
-    @Test
-    void stepWithoutPostconditionsIsConfirmationOrCheck() {
-        for (PlannedScenario scenario : scenarios()) {
+    private static void assertOnlyConfirmationsAndChecksNeedNoPostcondition(List<PlannedScenario> scenarios) {
+        for (PlannedScenario scenario : scenarios) {
             for (Step step : scenario.plan().steps()) {
                 assertThat(holds(scenario, step, List.of()))
                         .as("%s, %s", scenario.word(), step.id())
@@ -78,7 +100,14 @@ class WeakenedConditionsTest {
         return Simulator.prove(scenario.start(), weaker).holds();
     }
 
-    private static List<PlannedScenario> scenarios() {
+    /** Returns each scenario on one version; the versions take turns. */
+    private static List<PlannedScenario> sampledScenarios() {
+        return IntStream.range(0, PlannedScenario.WORDS.size())
+                .mapToObj(i -> PlannedScenario.of(PlannedScenario.WORDS.get(i), VERSIONS.get(i % VERSIONS.size())))
+                .toList();
+    }
+
+    private static List<PlannedScenario> allScenarios() {
         return PlannedScenario.WORDS.stream()
                 .flatMap(word -> VERSIONS.stream()
                         .filter(v -> !(v.equals("2.12.15") && word.equals("bridge"))) // nothing can bridge it

@@ -11,6 +11,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
@@ -116,8 +117,10 @@ public abstract class AbstractScenarioPlanner {
                 ? "for five minutes after the removal. The plan then waits until they have passed."
                 : "until its members were restarted. Restart them first, one at a time.";
         findings.warn(
+                WarningKind.ADMISSION_MAY_BE_DELAYED,
                 "If %s [was|were] removed shortly before, the meta group refuses [its name|their names] %s",
-                ServerModel.names(servers), banDuration);
+                ServerModel.names(servers),
+                banDuration);
         var members = new ArrayList<>(context.reachableMembers());
         for (ServerModel server : servers) {
             steps.servers()
@@ -295,7 +298,7 @@ public abstract class AbstractScenarioPlanner {
      * #addCommonWarnings}.
      */
     protected final PlanResult finish(Strategy strategy) {
-        return new PlanResult.Planned(new PlanAssembler(context, scenario, steps, findings).assemble(strategy));
+        return new PlanAssembler(context, scenario, steps, findings).assemble(strategy);
     }
 
     /** Only waits, checks, starts and leader moves can be redundant. Any other step changes something. */
@@ -319,7 +322,7 @@ public abstract class AbstractScenarioPlanner {
     /** Warns that the plan leaves these streams alone because no reachable server has a replica. */
     protected final void warnAboutStreamsWithoutSurvivor(List<String> streamNames) {
         if (!streamNames.isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.STREAM_NOT_RECOVERED, """
                     No server has a copy of %s: this plan does not change them. Delete those that are still listed, and restore them
                     from a backup.""", streamNames);
         }

@@ -10,7 +10,9 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
@@ -92,7 +94,7 @@ final class ConsumerLosses {
     /**
      * Warns of consumers that exist only on unreachable servers. They cannot be named if their account was not listed.
      */
-    Optional<String> describeUnlistedConsumers() {
+    Optional<PlanWarning> describeUnlistedConsumers() {
         List<String> streams = context.streams(stream -> stream.isDegraded() && !stream.hasNoSurvivor())
                 .filter(stream -> isLossPermanent || streamsWithNewPeers.contains(stream.id()))
                 .filter(stream ->
@@ -102,7 +104,7 @@ final class ConsumerLosses {
         if (streams.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.format("""
+        return Optional.of(PlanWarning.of(WarningKind.CONSUMERS_UNLISTED, """
                     Nobody lists the consumers of %s now. Those whose copies are all on silent servers start anew by their
                     `deliver_policy`, although this plan does not name them. `stretchc.json` in a backup of the stream has
                     their positions.""", streams));

@@ -2,7 +2,8 @@ package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.compiler.compile.OriginalPlacement;
-import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.PlanWarning;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -17,7 +18,7 @@ public final class PlacementWarnings {
     private PlacementWarnings() {}
 
     /** Describes the streams that an earlier failover may have moved and whose home is unknown, if there are any. */
-    public static Optional<String> describeUnknownHomes(
+    public static Optional<PlanWarning> describeUnknownHomes(
             PlanningContext context, PlacementSearch placements, Collection<StreamAssessment> streams) {
         List<StreamAssessment> affected = streams.stream()
                 .filter(stream ->
@@ -26,7 +27,8 @@ public final class PlacementWarnings {
         if (affected.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.format("""
+        return Optional.of(PlanWarning.of(
+                WarningKind.STREAM_HOME_UNKNOWN, """
                     The topology does not declare %s, and a recovery, an evacuation or a fallback may have moved [it. Its|them.
                     Their] former placement is not recorded, so it stays as it is. To place a stream, declare it and use `stretchc
                     plan home`, or use %s.""", names(affected), spreadCommand(context, affected)));
@@ -37,7 +39,7 @@ public final class PlacementWarnings {
      *
      * @param failbackCommand the command that moves declared streams back
      */
-    public static Optional<String> describeManualFailback(
+    public static Optional<PlanWarning> describeManualFailback(
             PlanningContext context, Collection<StreamAssessment> movedStreams, String failbackCommand) {
         boolean canRecordHome = OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
         List<StreamAssessment> affected = movedStreams.stream()
@@ -49,7 +51,8 @@ public final class PlacementWarnings {
         String commands = affected.stream()
                 .map(stream -> moveBackCommand(context, stream))
                 .collect(Collectors.joining(", "));
-        return Optional.of(Messages.format("""
+        return Optional.of(
+                PlanWarning.of(WarningKind.MANUAL_FAILBACK_NEEDED, """
                     `stretchc %s` leaves %s where this plan moves [it|them], since the topology does not declare [it|them].
                     Afterwards, give [it its|them their] former placement again: %s.""", failbackCommand, names(affected), commands));
     }

@@ -12,8 +12,11 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlacementSearch;
@@ -70,7 +73,7 @@ final class PlanAssembler {
         copyingStreams = new CopyingStreams(context.snapshot());
     }
 
-    Plan assemble(Strategy strategy) {
+    PlanResult.Planned assemble(Strategy strategy) {
         insertResumeCopyingSteps();
         insertLeaderMovesForCopyingStreams();
         new OriginsFirst(context, builder).reorderLeaderMoves();
@@ -81,7 +84,8 @@ final class PlanAssembler {
                 .map(Step::id)
                 .findFirst()
                 .orElse(null);
-        return new Plan(
+        List<PlanWarning> warnings = collectWarnings(consumerLosses);
+        var plan = new Plan(
                 scenario,
                 context.cluster().name(),
                 context.version(),
@@ -91,8 +95,9 @@ final class PlanAssembler {
                 buildLossReport(),
                 consumerLosses.find(),
                 pointOfNoReturn,
-                collectWarnings(consumerLosses),
+                warnings.stream().map(PlanWarning::text).toList(),
                 steps);
+        return new PlanResult.Planned(plan, warnings);
     }
 
     // Steps for mirrors and sourcing streams
@@ -243,7 +248,7 @@ final class PlanAssembler {
 
     // Warnings
 
-    private List<String> collectWarnings(ConsumerLosses consumerLosses) {
+    private List<PlanWarning> collectWarnings(ConsumerLosses consumerLosses) {
         var warnings = new ArrayList<>(UnknownVersions.warnings(context, sequence.steps()));
         warnings.addAll(findings.warnings());
         if (!scenario.recovers()) { // A recovery is refused if a move lacks storage.
@@ -254,45 +259,54 @@ final class PlanAssembler {
         describeDerivedStandbys().ifPresent(warnings::add);
         consumerLosses.describeUnlistedConsumers().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);
-        Repair.describePossibleRepairs(sequence.steps()).ifPresent(warnings::add);
-        return warnings;
+        Repair.describePossibleRepairs(sequence.steps())
+                .ifPresent(text -> warnings.add(new PlanWarning(WarningKind.POSSIBLE_REPAIRS, text)));
+        return List.copyOf(warnings);
     }
 
     /** This is only a warning, because other streams may leave those servers first. */
-    private List<String> describeMovesWithoutStorage() {
+    private List<PlanWarning> describeMovesWithoutStorage() {
         var capacity = new MoveCapacity(context, PlacementSearch.amongSurvivors(context));
         return projected.placementChanges().stream()
                 .flatMap(move -> capacity.reserve(move.stream(), move.tags()).stream())
-                .map(shortage -> shortage.problem() + " Make room first, or the step may fail.")
+                .map(shortage -> new PlanWarning(
+                        WarningKind.STORAGE_MAY_BE_INSUFFICIENT,
+                        shortage.problem() + " Make room first, or the step may fail."))
                 .toList();
     }
 
     /** A stream that the plan moves or scales is exempt, because it gets other replicas first. */
-    private List<String> describeMemoryStreamsLostByRestart() {
-        var warnings = new ArrayList<String>();
+    private List<PlanWarning> describeMemoryStreamsLostByRestart() {
+        var warnings = new ArrayList<PlanWarning>();
         for (StreamAssessment stream : context.streams()) {
             Optional<Replica> lostReplica = stream.state().findSoleMemoryReplica().stream()
                     .filter(replica -> projected.isRestarted(replica.server()))
                     .findFirst();
             if (lostReplica.isPresent() && !projected.isMovedOrScaled(stream.id())) {
                 Replica replica = lostReplica.get();
-                warnings.add(Messages.format(
+                warnings.add(PlanWarning.of(
+                        WarningKind.MEMORY_STREAM_LOST,
                         """
                     This plan restarts `%s`. Only that server has the messages of %s, and it has them in memory: %s
                     [message is|messages are] lost. To keep them, run `nats stream edit --replicas=3 %s`, then make a
-                    new plan.""", replica.server(), stream.id(), replica.messages(), ShellWord.quote(stream.name())));
+                    new plan.""",
+                        replica.server(),
+                        stream.id(),
+                        replica.messages(),
+                        ShellWord.quote(stream.name())));
             }
         }
         return warnings;
     }
 
-    private List<String> describeSourcesSkippedByScaleDown() {
+    private List<PlanWarning> describeSourcesSkippedByScaleDown() {
         if (ServerFact.COPYING_SURVIVES_SHRINKING.isTrueFor(context.version())) {
             return List.of();
         }
         return context.streams(stream -> stream.leader() != null && projected.isEverScaledToOne(stream))
                 .filter(stream -> CopyingStreams.hasSources(stream.state()))
-                .map(stream -> Messages.format("""
+                .map(stream ->
+                        PlanWarning.of(WarningKind.SOURCED_MESSAGES_SKIPPED, """
                     `%s` takes messages from other streams. While it is scaled to one replica, nats-server %s can leave out
                     some that arrive just then, for good. To copy all, let no client write to its sources during that
                     step.""", stream.name(), context.version()))
@@ -300,7 +314,7 @@ final class PlanAssembler {
     }
 
     /** Says where the standbys will run that the plan starts although the topology does not declare them. */
-    private Optional<String> describeDerivedStandbys() {
+    private Optional<PlanWarning> describeDerivedStandbys() {
         List<String> locations = context.cluster().standbys().stream()
                 .filter(standby -> standby.isDerived() && isStarted(standby))
                 .map(standby -> Messages.format(
@@ -313,7 +327,7 @@ final class PlanAssembler {
         if (locations.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.format("""
+        return Optional.of(PlanWarning.of(WarningKind.DERIVED_STANDBYS, """
                     This plan starts standby servers that the topology does not declare: %s. `apply` writes their
                     configurations. Check that these ports are free and open, and that the host has any certificates and
                     variables that they need.""", String.join(", ", locations)));
@@ -326,7 +340,7 @@ final class PlanAssembler {
                         action.role() == standby.role() && standby.name().equals(action.startedServer()));
     }
 
-    private Optional<String> describeTransferVolume() {
+    private Optional<PlanWarning> describeTransferVolume() {
         long bytes = projected.placementChanges().stream()
                 .mapToLong(move -> move.stream().replicas() * move.stream().bytes())
                 .sum();
@@ -334,7 +348,8 @@ final class PlanAssembler {
         if (gigabytes <= 0) {
             return Optional.empty();
         }
-        return Optional.of(Messages.format("""
+        return Optional.of(
+                PlanWarning.of(WarningKind.LARGE_TRANSFER, """
                     Moving streams copies up to %s GB between servers, which takes %s min at 100 MB/s.""", gigabytes, gigabytes / GIGABYTES_PER_MINUTE + 1));
     }
 }

@@ -4,8 +4,10 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.WarningKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects what a planner tells the operator besides the steps: refusals, warnings and the loss report, in order. */
 public final class PlanFindings {
     private final List<Refusal> refusals = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<PlanWarning> warnings = new ArrayList<>();
     private final List<LossEntry> losses = new ArrayList<>();
 
     /** Adds a reason why there is no plan, from a template as in {@link Refusal#of}. It does not stop the caller. */
@@ -32,12 +34,16 @@ public final class PlanFindings {
 
     /** Adds a warning from a template as in {@link Messages#format}. */
     @FormatMethod
-    public void warn(@FormatString String template, @Nullable Object... values) {
-        addWarning(Messages.format(template, values));
+    public void warn(WarningKind kind, @FormatString String template, @Nullable Object... values) {
+        addWarning(PlanWarning.of(kind, template, values));
     }
 
-    /** Adds a warning that is already formatted. */
-    public void addWarning(String warning) {
+    /** Adds a warning whose text is already formatted. */
+    public void addWarning(WarningKind kind, String text) {
+        addWarning(new PlanWarning(kind, text));
+    }
+
+    public void addWarning(PlanWarning warning) {
         warnings.add(warning);
     }
 
@@ -49,7 +55,7 @@ public final class PlanFindings {
         return List.copyOf(refusals);
     }
 
-    List<String> warnings() {
+    List<PlanWarning> warnings() {
         return List.copyOf(warnings);
     }
 

@@ -2,7 +2,8 @@ package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.PlanWarning;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.release.KnownVersions;
@@ -15,22 +16,28 @@ final class UnknownVersions {
     private UnknownVersions() {}
 
     /** Returns one warning for each unknown version that a server runs, and one for each that a step installs. */
-    static List<String> warnings(PlanningContext context, List<Step> steps) {
-        var warnings = new ArrayList<String>();
+    static List<PlanWarning> warnings(PlanningContext context, List<Step> steps) {
+        var warnings = new ArrayList<PlanWarning>();
         for (ServerVersion running :
                 filterUnknown(context.snapshot().ownClusterServers().stream().map(ServerState::version))) {
-            warnings.add(Messages.format("""
+            warnings.add(
+                    PlanWarning.of(WarningKind.UNKNOWN_RUNNING_VERSION, """
                     Servers run nats-server %s, which is unknown to this version of stretchc.%s Its elections, reloads
                     and stream moves may differ. Update stretchc, or rehearse this plan in a lab
                     first.""", running, describeAssumption(running)));
         }
         for (ServerVersion installed : filterUnknown(
                 steps.stream().flatMap(step -> Stream.ofNullable(step.action().installs())))) {
-            warnings.add(Messages.format("""
+            warnings.add(PlanWarning.of(
+                    WarningKind.UNKNOWN_TARGET_VERSION,
+                    """
                     This plan installs nats-server %s, which is unknown to this version of stretchc.%s It was not
                     checked that it exists, accepts the configurations, reads the stores, or can run beside %s. Update
                     stretchc, or read its release notes and rehearse the upgrade in a lab
-                    first.""", installed, describeAssumption(installed), context.version()));
+                    first.""",
+                    installed,
+                    describeAssumption(installed),
+                    context.version()));
         }
         return warnings;
     }

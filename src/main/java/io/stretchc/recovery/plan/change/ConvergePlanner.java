@@ -14,6 +14,7 @@ import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
@@ -142,10 +143,12 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             return;
         }
         ServerVersion running = versions.get(0);
-        String remedy = Upgrades.isUpgrade(declared, running)
+        boolean isOutdated = Upgrades.isUpgrade(declared, running);
+        String remedy = isOutdated
                 ? "Declare what runs, `server_version: " + running + "`, and plan again."
-                : "Upgrade first, with `stretchc plan upgrade --to " + declared + "`, and plan again.";
-        findings.refuse(Reason.VERSIONS, """
+                : "Upgrade first, with `stretchc plan upgrade --to " + declared + " TOPOLOGY`, and plan again.";
+        findings.refuse(
+                isOutdated ? Reason.DECLARED_VERSION_OUTDATED : Reason.VERSIONS, """
                     The topology declares nats-server %s, and the servers run %s.
 
                     %s""", declared, running, remedy);
@@ -157,7 +160,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .server(server)
                 .filter(state -> state.now().configLoadTime() == null)
                 .isPresent()) {
-            findings.refuse(Reason.MEMBERS_UNCLEAR, """
+            findings.refuse(Reason.RELOAD_UNVERIFIABLE, """
                     `%s` did not report when it last loaded its configuration. Without that time, `apply` cannot check
                     that the reload worked.
 
@@ -300,7 +303,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         String reason = "The topology declares it, and the cluster does not have it.";
         if (backup == null) {
             steps.streams().create(spec, tags).addWithReason(reason);
-            findings.warn("""
+            findings.warn(WarningKind.STREAM_CREATED_EMPTY, """
                     The stream `%s` of `%s` is created empty. If it was deleted by mistake, plan again with `--backups DIR`: once it
                     exists, it cannot be restored.""", spec.name(), spec.account());
         } else {
@@ -396,7 +399,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         if (!evacuated.isEmpty()) {
             List<ServerName> arbiters = arbitersToRemove();
             String arbiterRemark = arbiters.isEmpty() ? "" : Messages.format(", and %s [leaves|leave]", arbiters);
-            findings.warn("""
+            findings.warn(WarningKind.EVACUATION_ENDS, """
                     This plan ends the evacuation of %s: streams and leaders come back%s. Do not apply it before the maintenance
                     is over.""", evacuated, arbiterRemark);
         }
@@ -405,15 +408,17 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void addWarnings() {
         if (!leavingMembers.isEmpty() && !joiningMembers.isEmpty()) {
             findings.addWarning(
+                    WarningKind.SEPARATE_ADDRESSES_NEEDED,
                     "New servers start while those that leave still run, so each needs a host or ports of its own.");
         }
         if (!leavingMembers.isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
                     Do not start %s again: a removed server is not admitted under its name for some minutes, and its store is
                     outdated.""", leavingMembers);
         }
         if (change.settings().contains("cluster.routes")) {
-            RouteAuthorization.describeRouteChange(context.cluster()).ifPresent(findings::addWarning);
+            RouteAuthorization.describeRouteChange(context.cluster())
+                    .ifPresent(text -> findings.addWarning(WarningKind.ROUTES_VARIABLE_CHANGES, text));
         }
     }
 

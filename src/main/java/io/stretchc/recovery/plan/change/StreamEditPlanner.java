@@ -9,8 +9,10 @@ import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -90,7 +92,8 @@ final class StreamEditPlanner {
     }
 
     private Refusal refuseIncompatible(String conflict) {
-        return Refusal.of(Reason.UNSUPPORTED_CHANGE, """
+        return Refusal.ofLiteral(
+                Reason.UNSUPPORTED_CHANGE, """
                     The stream `%s` cannot be changed as declared: %s.
 
                     Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), conflict, ShellWord.quote(stream.name()));
@@ -134,12 +137,15 @@ final class StreamEditPlanner {
             LossEntry loss = LossReport.forDeletion(stream, deleting, messages, bytes);
             findings.addLoss(loss);
             reason.add(loss.reason());
-            findings.warn("Messages of the %s that its new settings do not keep are deleted at once.", stream.label());
+            findings.warn(
+                    WarningKind.MESSAGES_DELETED,
+                    "Messages of the %s that its new settings do not keep are deleted at once.",
+                    stream.label());
         }
         List<SettingChange> permanent =
                 details.stream().filter(StreamUpdateRules::isPermanent).toList();
         permanent.forEach(change -> reason.add(explainPermanentChange(change)));
-        List<String> disruptions = describeDisruptions();
+        List<PlanWarning> disruptions = describeDisruptions();
         disruptions.forEach(findings::addWarning);
 
         StepDraft step = steps.streams().edit(stream, changes);
@@ -172,11 +178,11 @@ final class StreamEditPlanner {
     }
 
     /** Returns warnings about changes that publishers or consumers notice. */
-    private List<String> describeDisruptions() {
-        var warnings = new ArrayList<String>();
+    private List<PlanWarning> describeDisruptions() {
+        var warnings = new ArrayList<PlanWarning>();
         List<String> uncovered = findUncoveredSubjects();
         if (!uncovered.isEmpty()) {
-            warnings.add(Messages.format("""
+            warnings.add(PlanWarning.of(WarningKind.SUBJECTS_DROPPED, """
                     The %s no longer takes all messages of %s: those that no other stream takes are not stored, and their
                     publishers get an error.""", stream.label(), uncovered));
         }
@@ -187,7 +193,7 @@ final class StreamEditPlanner {
                 .map(StreamSettingChange::setting)
                 .toList();
         if (!changedSources.isEmpty()) {
-            warnings.add(Messages.format("""
+            warnings.add(PlanWarning.of(WarningKind.SOURCED_MESSAGES_REPEATED, """
                     The %s may store messages a second time: after the change of %s, nats-server can copy from the start
                     of the origin again.""", stream.label(), changedSources));
         }

@@ -62,7 +62,7 @@ final class MetaGroupPreconditions {
         return List.of(Refusal.of(Reason.LOST_SERVER_RUNNING, """
                     The site `%s` was called lost, but these servers answer: %s.
 
-                    If the site is back, nothing needs to be forced: see `stretchc status`. If it is to be given up, stop its
+                    If the site is back, nothing needs to be forced: see `stretchc status TOPOLOGY`. If it is to be given up, stop its
                     servers first. If these are stand-ins of an unfinished plan, apply that plan again.%s""", context.failureScope(), running, alternative));
     }
 
@@ -110,9 +110,9 @@ final class MetaGroupPreconditions {
             return List.of();
         }
         String remedy = context.snapshot().meta().now().leader() != null
-                ? "Remove former members first: `stretchc plan purge`."
+                ? "Remove former members first: `stretchc plan purge TOPOLOGY`."
                 : "Name every server that has joined the cluster and is gone for good: `stretchc plan --lost"
-                        + " NAME,NAME`. Or use a topology that declares exactly the servers that have joined, such as the"
+                        + " NAME,NAME TOPOLOGY`. Or use a topology that declares exactly the servers that have joined, such as the"
                         + " one before the last change: `git show REV:FILE` prints it.";
         return List.of(Refusal.of(
                 Reason.MEMBERS_UNCLEAR, """
@@ -129,7 +129,7 @@ final class MetaGroupPreconditions {
             return List.of(Refusal.of(Reason.NO_LEADER, """
                     No server has JetStream yet, so there is no meta group that could wait for one of them.
 
-                    Start the servers with their compiled configurations by hand, one after another. `stretchc status`
+                    Start the servers with their compiled configurations by hand, one after another. `stretchc status TOPOLOGY`
                     shows when they have a leader."""));
         }
         // The leader's claim can be checked against a quorum only if the members are known, and a purge accepts it
@@ -143,7 +143,7 @@ final class MetaGroupPreconditions {
         }
         String remedy = purpose == Purpose.RESTORE
                 ? SuggestedCommands.failOverFirst(context)
-                : "`stretchc status` says what brings it back.";
+                : "`stretchc status TOPOLOGY` says what brings it back.";
         return List.of(Refusal.of(Reason.NO_LEADER, """
                     The meta group has no leader with enough followers.
 
@@ -169,8 +169,8 @@ final class MetaGroupPreconditions {
                 ? "The topology does not have what is missing: it belongs to a connected cluster, or left this one."
                         + " Start it there. If it is gone for good, plan with the topology of its own cluster. Only if no"
                         + " topology has it: `stretchc plan --lost "
-                        + ShellWord.quote(FailureScope.encode(missing).text()) + "`."
-                : "Start what is missing with JetStream on, or give it up first: `stretchc status` says how.";
+                        + ShellWord.quote(FailureScope.encode(missing).text()) + " TOPOLOGY`."
+                : "Start what is missing with JetStream on, or give it up first: `stretchc status TOPOLOGY` says how.";
         return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """
                     There is no answer from %s, and this needs all members of the meta group.
 

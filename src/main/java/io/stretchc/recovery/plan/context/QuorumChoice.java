@@ -57,7 +57,7 @@ public record QuorumChoice(
                     %s outside the site `%s` do not answer, and they are a majority. If they are only cut off, they go on
                     without the servers that answer, and both sides would acknowledge messages.
 
-                    Start them, or run `stretchc status` where they are.""", unreachable, context.failureScope()));
+                    Start them, or run `stretchc status TOPOLOGY` where they are.""", unreachable, context.failureScope()));
         }
         return new TechniqueSelector(context, context.version(), groupSize, reachableVotes).select();
     }
@@ -121,7 +121,7 @@ public record QuorumChoice(
                     .toList();
             int available = arbiters.size();
             if (available < needed) {
-                return refused(Refusal.of(
+                return refused(Refusal.ofLiteral(
                         Reason.STANDBYS_MISSING,
                         """
                     nats-server %s needs %s empty [server with a new name|servers with new names] for a quorum of %s of %s
@@ -202,7 +202,8 @@ public record QuorumChoice(
                             + SuggestedCommands.standInDeclaration(uncovered.get(0))
                             + ". For servers, `stretchc arbiter TOPOLOGY --site " + survivingSiteArgument()
                             + "` shows their configurations.";
-            Refusal refusal = Refusal.of(Reason.STANDBYS_MISSING, """
+            Refusal refusal =
+                    Refusal.ofLiteral(Reason.STANDBYS_MISSING, """
                     nats-server %s counts the vote of an empty server only if every member votes, so each of the %s lost members
                     needs a stand-in; outside the lost site, the topology declares none for %s.
 

@@ -68,7 +68,7 @@ final class RejoinPreconditions {
                 ? "Make it a member again: " + SuggestedCommands.plan("readmit", removed)
                         + ". Or stop it, then plan again."
                 : "Stop it, and bring it back under a new name: raise `replacements` of the site.";
-        return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
+        return List.of(Refusal.of(Reason.REMOVED_WHILE_RUNNING, """
                     %s answers with its JetStream off, like a server that was removed.
 
                     %s""", removed, remedy));
@@ -87,7 +87,7 @@ final class RejoinPreconditions {
             return List.of();
         }
         Reason reason = Reason.UNFINISHED;
-        String remedy = "Bring that site back first; `stretchc status` says how.";
+        String remedy = "Bring that site back first; `stretchc status TOPOLOGY` says how.";
         if (purpose == Purpose.RETURN || purpose == Purpose.READMIT) {
             List<String> sites =
                     standbys.stream().map(context::failureScopeOf).distinct().toList();
@@ -117,7 +117,7 @@ final class RejoinPreconditions {
                 : "The meta group still counts " + Messages.quoteAll(deadMembers) + ", without an answer";
         String remedy = isRestore
                 ? SuggestedCommands.failOverFirst(context)
-                : "Give it a majority first, with `stretchc plan --lost SERVER,SERVER`, or another placement.";
+                : "Give it a majority first, with `stretchc plan --lost SERVER,SERVER TOPOLOGY`, or another placement.";
         return List.of(Refusal.of(Reason.UNFINISHED, """
                     %s.
 
@@ -156,12 +156,12 @@ final class RejoinPreconditions {
         String verb = stillMembers ? "was not" : "was";
         String stopAdvice = stillMembers ? "" : "Stop them. ";
         return List.of(Refusal.of(
-                Reason.LOST_SERVER_RUNNING,
+                stillMembers ? Reason.SITE_NOT_GIVEN_UP : Reason.FORMER_NAME_RUNNING,
                 """
                     The site `%s` %s given up, and these servers answer: %s.
 
                     %sIf the site was only away: %s. Do not stop a server that holds the only copy of something; see `stretchc
-                    status`.""",
+                    status TOPOLOGY`.""",
                 context.failureScope(),
                 verb,
                 originals,
@@ -180,7 +180,7 @@ final class RejoinPreconditions {
         if (undeclared.isEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
+        return List.of(Refusal.of(Reason.CONFIGURATION_UNKNOWN, """
                     %s [is a member|are members] that the topology no longer has, so no plan knows the configuration.
 
                     Start [it|them] with the store and the configuration of before, then plan again.""", undeclared));
@@ -276,10 +276,10 @@ final class RejoinPreconditions {
             List<String> atRisk =
                     context.streamNames(stream -> stream.holders().contains(server) && stream.hasEmptyPeer(context));
             if (!atRisk.isEmpty()) {
-                refusals.add(Refusal.of(Reason.UNFINISHED, """
+                refusals.add(Refusal.of(Reason.HOLDER_STILL_NEEDED, """
                     `%s` must stop, but holds a copy of %s, of which another member that answers has none.
 
-                    Wait until the other members have their copies: `stretchc status` shows it.""", server, atRisk));
+                    Wait until the other members have their copies: `stretchc status TOPOLOGY` shows it.""", server, atRisk));
             }
         }
         return refusals;
@@ -290,7 +290,7 @@ final class RejoinPreconditions {
         if (!needsRestart || readmission().followerToRestart() != null) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """
+        return List.of(Refusal.of(Reason.NO_FOLLOWER_CAN_RESTART, """
                     nats-server %s admits a removed name only after a follower was restarted and became leader, and each
                     one is needed for the majority of the meta group or of a stream.
 

@@ -81,7 +81,7 @@ final class SnapshotPreconditions {
         return List.of(Refusal.of(Reason.OTHER_CLUSTER, """
                     %s
 
-                    Check the connection options with `stretchc status`, and connect to servers of this cluster.""", problem));
+                    Check the connection options with `stretchc status TOPOLOGY`, and connect to servers of this cluster.""", problem));
     }
 
     List<Refusal> checkSingleMetaLeader() {
@@ -101,14 +101,14 @@ final class SnapshotPreconditions {
         return List.of(Refusal.of(Reason.MEMBERS_UNCLEAR, """
                     More than one process answers under the name %s.
 
-                    Stop the process that should not run: `stretchc status` says which one, and on which host.""", census.duplicates()));
+                    Stop the process that should not run: `stretchc status TOPOLOGY` says which one, and on which host.""", census.duplicates()));
     }
 
     List<Refusal> checkNoPartition() {
         if (census.partitioned().isEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.MEMBERS_UNCLEAR, """
+        return List.of(Refusal.of(Reason.PARTITIONED, """
                     %s [is not lost: it accepts|are not lost: they accept] connections, but cannot be reached through the
                     cluster.
 
@@ -173,7 +173,7 @@ final class SnapshotPreconditions {
         return List.of(Refusal.of(Reason.MIXED_VERSIONS, """
                     The servers run nats-server %s, which need different procedures.
 
-                    First start all servers that answer on the same release. If no server is lost, `stretchc plan upgrade`
+                    First start all servers that answer on the same release. If no server is lost, `stretchc plan upgrade TOPOLOGY`
                     does it one at a time.""", census.versions()));
     }
 
@@ -201,7 +201,7 @@ final class SnapshotPreconditions {
         if (renames.isEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.VERSIONS, """
+        return List.of(Refusal.of(Reason.OUTDATED_NAMES, """
                     The topology does not have the names under which servers run now.
 
                     %s Then plan again.""", String.join(" ", renames)));

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.Remedy;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -60,7 +61,7 @@ final class StreamPreconditions {
                 .map(stream -> Refusal.of(Reason.LEADER_BEHIND, """
                     The leader of the %s lacks messages that `%s` has. They would be lost if the stream moved.
 
-                    First make that copy lead again: `stretchc plan refill`.""", stream.label(), stream.serverAheadOfLeader()))
+                    First make that copy lead again: `stretchc plan refill TOPOLOGY`.""", stream.label(), stream.serverAheadOfLeader()))
                 .toList();
     }
 
@@ -72,9 +73,9 @@ final class StreamPreconditions {
         return context.streams(
                         stream -> stream.leader() == null && stream.hasQuorum() && !hasHolderWithFullStorage(stream))
                 .map(stream -> new Refusal(
-                        Reason.UNFINISHED,
+                        Reason.STREAM_WITHOUT_LEADER,
                         "The " + stream.label() + " has no leader.",
-                        Invariant.IV204.remedy().replace(" TOPOLOGY", "")))
+                        Invariant.IV204.suggestedRemedy()))
                 .toList();
     }
 
@@ -90,7 +91,7 @@ final class StreamPreconditions {
                 .map(selected -> Refusal.of(Reason.UNKNOWN_STREAM, """
                     There is no stream `%s` of the account `%s`.
 
-                    Name it as ACCOUNT/STREAM, as `stretchc status` does, or leave out `--stream` for all
+                    Name it as ACCOUNT/STREAM, as `stretchc status TOPOLOGY` does, or leave out `--stream` for all
                     streams.""", selected.name(), selected.account()))
                 .toList();
     }
@@ -99,7 +100,7 @@ final class StreamPreconditions {
     List<Refusal> checkTwoReplicaStreamsCanGrow() {
         PlacementSearch placements = PlacementSearch.amongSurvivors(context);
         return context.streams(stream -> stream.replicas() == 2 && !placements.canHold(stream.tags(), 3))
-                .map(stream -> Refusal.of(Reason.UNFINISHED, """
+                .map(stream -> Refusal.of(Reason.NO_THIRD_REPLICA, """
                     The %s has two replicas, and needs both to accept writes. No third server can hold it while one of them
                     restarts.
 
@@ -108,16 +109,19 @@ final class StreamPreconditions {
     }
 
     List<Refusal> checkNoneIsMovingOrPartlyReplicated() {
-        String remedy = "Plan again when it is whole: `stretchc status --watch` shows it, and what is wrong.";
+        var remedy = new Remedy(
+                "Plan again when it is whole: `stretchc status --watch TOPOLOGY` shows it, and what is wrong.");
         var refusals = new ArrayList<Refusal>();
         for (StreamAssessment stream : context.streams()) {
             if (stream.isMoving()) {
                 refusals.add(new Refusal(
-                        Reason.UNFINISHED, "The " + stream.label() + " is being moved to other servers.", remedy));
+                        Reason.STREAM_NOT_SETTLED,
+                        "The " + stream.label() + " is being moved to other servers.",
+                        remedy));
             } else if (stream.replicas() > 2 && stream.isDegraded() && !stream.hasNoSurvivor()) {
                 String problem = "The " + stream.label() + " has "
                         + stream.holders().size() + " of " + stream.replicas() + " replicas.";
-                refusals.add(new Refusal(Reason.UNFINISHED, problem, remedy));
+                refusals.add(new Refusal(Reason.STREAM_NOT_SETTLED, problem, remedy));
             }
         }
         return refusals;

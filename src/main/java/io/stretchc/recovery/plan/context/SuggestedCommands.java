@@ -9,14 +9,20 @@ import java.util.stream.Collectors;
 
 /** Formats the commands and topology lines that refusals and warnings suggest to the operator. */
 public final class SuggestedCommands {
+    /** Begins a suggested plan command. Random drills run such a command if a refusal has it in backticks or on a line of its own. */
+    public static final String PLAN_COMMAND = "stretchc plan ";
+
     private SuggestedCommands() {}
 
-    /** Formats {@code stretchc plan} with its arguments and the names of servers or sites, in backticks. */
+    /**
+     * Formats {@code stretchc plan} with its arguments and the names of servers or sites, in backticks, for the remedy
+     * of {@link Refusal#of}.
+     */
     public static String plan(String arguments, Collection<?> names) {
         String quotedNames = names.stream()
                 .map(name -> " " + ShellWord.quote(name.toString()))
                 .collect(Collectors.joining());
-        return "`stretchc plan " + arguments + quotedNames + "`";
+        return "`" + PLAN_COMMAND + arguments + quotedNames + " TOPOLOGY`";
     }
 
     /** Formats {@code stretchc plan} with its arguments and the site that the plan is about. */

@@ -182,9 +182,9 @@ public final class ScenarioSelector {
         PlanResult result = replaceOrRecover(scope);
         List<String> outdatedNames =
                 ReplacementResolver.of(input.topology(), input.snapshot()).notes();
-        if (result instanceof PlanResult.Refused refused && !outdatedNames.isEmpty()) {
+        if (result instanceof PlanResult.Refused && !outdatedNames.isEmpty()) {
             return new PlanResult.Refused(List.of(new Refusal(
-                    refused.reasons().get(0).reason(),
+                    Reason.OUTDATED_NAMES,
                     "The topology does not have the names under which servers ran.",
                     String.join(" ", outdatedNames) + " Then plan again.")));
         }
@@ -229,7 +229,11 @@ public final class ScenarioSelector {
     /** A plan that only moves leaders would hide these refusals of the change. */
     private boolean mayRebalance() {
         return isChangePossible()
-                && !isChangeRefusedFor(Set.of(Reason.TOO_FEW_SERVERS, Reason.INSUFFICIENT_STORAGE, Reason.VERSIONS));
+                && !isChangeRefusedFor(Set.of(
+                        Reason.TOO_FEW_SERVERS,
+                        Reason.INSUFFICIENT_STORAGE,
+                        Reason.VERSIONS,
+                        Reason.DECLARED_VERSION_OUTDATED));
     }
 
     private boolean isUpgradeNext() {
@@ -316,11 +320,11 @@ public final class ScenarioSelector {
                 all %s members answer. Streams go on; until more members answer, none can be created, changed or moved.
 
                 Start the servers of the other clusters, or repair the gateways. If servers there are gone for good,
-                name all of them: `stretchc plan --lost %s`.""", voters, size, names);
+                name all of them: `stretchc plan --lost %s TOPOLOGY`.""", voters, size, names);
     }
 
     private static Refusal noMetaLeader() {
-        return Refusal.of(Reason.NO_LEADER, """
+        return Refusal.of(Reason.ELECTION_PENDING, """
                 The meta group has no leader, although enough members answer.
 
                 Look again in 20 s. If it has none then, look at the logs of the servers, and at the links between
@@ -397,7 +401,7 @@ public final class ScenarioSelector {
         String introduction = diagnosis.drainedServers().isEmpty()
                 ? TOPOLOGY_DIFFERS + " To be done: "
                 : "Servers are relieved for a maintenance. When it is over, everything comes back: ";
-        return Optional.of(new Proposal(introduction + nameChangingSteps(planned.plan()) + ".", planned.plan()));
+        return Optional.of(new Proposal(introduction + nameChangingSteps(planned.plan()) + ".", planned));
     }
 
     private static String nameChangingSteps(Plan plan) {
@@ -445,7 +449,7 @@ public final class ScenarioSelector {
         for (Scenario candidate : candidates) {
             PlanResult result = plan(candidate);
             if (result instanceof PlanResult.Planned planned) {
-                return new Proposal(reason, planned.plan());
+                return new Proposal(reason, planned);
             } else if (result instanceof PlanResult.Refused refused) {
                 lastRefusal = refused;
             } else if (result instanceof PlanResult.NothingToDo nothing && nothingToDo.isEmpty()) {

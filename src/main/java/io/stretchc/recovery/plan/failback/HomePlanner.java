@@ -8,9 +8,11 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
@@ -237,7 +239,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         steps.cluster().addPreflightCheck(context.survivors());
         serversLosingTags().forEach(this::removeTemporaryTags);
         goals.forEach(moves::moveToGoal);
-        Optional<String> unknownHomes = Optional.empty();
+        Optional<PlanWarning> unknownHomes = Optional.empty();
         if (scope == Scope.EVERYTHING) {
             awaitStreams(
                     selectedStreams.stream().filter(this::mustCatchUpBeforeLeaderMove),
@@ -246,12 +248,14 @@ public final class HomePlanner extends AbstractScenarioPlanner {
             unknownHomes = PlacementWarnings.describeUnknownHomes(context, placements, selectedStreams);
         }
 
-        obstacles.forEach(findings::addWarning);
+        obstacles.forEach(obstacle -> findings.addWarning(WarningKind.STREAM_CANNOT_MOVE_HOME, obstacle));
         unknownHomes.ifPresent(findings::addWarning);
         for (ServerName server : serversKeepingTags) {
             findings.warn(
+                    WarningKind.TEMPORARY_TAGS,
                     "`%s` keeps %s, which it was lent: streams that stay there need these tags.",
-                    server, temporaryTags.get(server));
+                    server,
+                    temporaryTags.get(server));
         }
         String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
                 + ", and every stream that comes home has a majority, so these are ordinary moves.";
@@ -306,8 +310,8 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                 .anyMatch(sinceLastContact -> sinceLastContact.compareTo(STALLED_COPY_THRESHOLD) >= 0);
     }
 
-    private String explainNothingToDo(Optional<String> unknownHomes) {
-        String remark = unknownHomes.map(warning -> " " + warning).orElse("");
+    private String explainNothingToDo(Optional<PlanWarning> unknownHomes) {
+        String remark = unknownHomes.map(warning -> " " + warning.text()).orElse("");
         if (!obstacles.isEmpty()) {
             return "Nothing can come home now. " + summarize(obstacles) + remark;
         }

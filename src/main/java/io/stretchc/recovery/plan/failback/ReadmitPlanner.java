@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.builder.StepDraft;
@@ -214,20 +215,20 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
     @Override
     protected void addScenarioWarnings() {
         if (readmission.needsAdmission() && !readmission.healthyMembers().isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.ALREADY_MEMBER, """
                     %s [is a member|are members] of the meta group, and [answers|answer]: nothing changes for
                     [it|them].""", readmission.healthyMembers());
         }
         if (!readmission.keepsStores()) {
             warnAboutEmptiedStores();
         } else if (readmission.needsAdmission()) {
-            findings.warn("""
+            findings.warn(WarningKind.OLD_STORES_KEPT, """
                     With their old stores, servers vote for what they knew before they were removed. If the others went on without
                     them, as after a recovery, empty stores are safer.""");
         }
         ServerName follower = readmission.followerToRestart();
         if (follower != null && !readmission.streamsInterruptedBy(follower).isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.STREAM_INTERRUPTED, """
                     While `%s` is restarted, %s [has|have] no majority elsewhere, and cannot be used for some
                     seconds.""", follower, readmission.streamsInterruptedBy(follower));
         }
@@ -241,7 +242,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         }
         warnAboutOldStores(emptied);
         if (!streamsWithoutSurvivor().isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.STREAM_REVIVED_EMPTY, """
                     No server that answers has a copy of %s: the stores that are emptied may hold the last copy, and a stream that
                     is still listed comes back EMPTY and accepts writes.""", streamsWithoutSurvivor());
         }

@@ -5,6 +5,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
@@ -72,13 +73,15 @@ public final class RestorePlanner extends StreamFailbackPlanner {
 
     @Override
     protected void addScenarioWarnings() {
-        findings.warn("""
+        findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
                     Never start a server under a former name of the site, %s: a removed name is not admitted, and until this plan is done
                     a stand-in may have it.""", returningServers.formerNames());
         warnAboutOldStores(returningServers.formerNames());
         findings.addWarning(
+                WarningKind.NO_CHANGES_DURING_PLAN,
                 "Until this plan is done, stop no stand-in and no arbiter by hand, and change no stream's placement.");
         findings.addWarning(
+                WarningKind.TOPOLOGY_UPDATE_NEEDED,
                 "Afterwards, update the topology: increase `generation` of the servers of the site by one.");
     }
 }

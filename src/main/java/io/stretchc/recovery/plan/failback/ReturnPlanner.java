@@ -6,6 +6,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
@@ -74,10 +75,11 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         }
 
         reportMissingStreams();
-        findings.warn("""
+        findings.warn(WarningKind.OLD_STORES_REQUIRED, """
                     Start the servers of the site with their old stores. Empty servers can elect a leader without those that hold the
                     data, which is then discarded.""");
         findings.addWarning(
+                WarningKind.NO_CHANGES_DURING_PLAN,
                 "Until this plan is done, remove no server, change no stream's placement, and request no rescue.");
         String strategy =
                 "No server was removed: those that come back are still members. Reserves that took their place leave,"
@@ -103,7 +105,7 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
             findings.addLoss(LossReport.forTemporaryOutage(stream));
         }
         if (stream.replicas() == 0) {
-            findings.warn("""
+            findings.warn(WarningKind.STREAM_STATE_UNKNOWN, """
                     The meta leader lists the %s, but no server that answers has a copy, so nobody knows how many replicas it has:
                     check it when the site is back.""", stream.label());
             return;
@@ -118,9 +120,12 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         List<StreamSpec> missing = context.missingStreams();
         missing.forEach(spec -> findings.addLoss(LossReport.forTemporaryOutage(spec)));
         if (!missing.isEmpty()) {
-            findings.warn("""
+            findings.warn(
+                    WarningKind.STREAM_STATE_UNKNOWN,
+                    """
                     The topology declares %s, but no server that answers has a copy: check them when the site is
-                    back.""", missing.stream().map(spec -> spec.name().text()).toList());
+                    back.""",
+                    missing.stream().map(spec -> spec.name().text()).toList());
         }
     }
 }

@@ -5,8 +5,10 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
@@ -96,12 +98,13 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         Optional<List<String>> interimTags =
                 PlacementSearch.amongSurvivors(context).findDetourTags(stream.tags(), stream.replicas());
         if (interimTags.isEmpty()) {
-            findings.refuse(Reason.TOO_FEW_SERVERS, """
+            findings.addRefusal(
+                    Refusal.ofLiteral(Reason.TOO_FEW_SERVERS, """
                     Only stand-ins hold a copy of the %s, and the servers that take their place come empty. There is no other
                     placement from which it could come back.
 
                     Give the stream three replicas: `nats stream edit %s
-                    --replicas=3`.""", stream.label(), ShellWord.quote(stream.name()));
+                    --replicas=3`.""", stream.label(), ShellWord.quote(stream.name())));
             return;
         }
         interimPlacements.put(stream, interimTags.get());
@@ -245,7 +248,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 .map(model -> model.host() + ":" + model.storeDir())
                 .toList();
         if (!stores.isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.OLD_STORES_MAY_HOLD_MESSAGES, """
                     The old disks may hold messages that nobody else has: those that were acknowledged last before the loss. Keep them,
                     or copy these stores before anything empties them: %s. `stretchc salvage` reads messages out of such a
                     copy.""", stores);
@@ -261,6 +264,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         }
         if (!streamsWithTooSmallHome.isEmpty()) {
             findings.warn(
+                    WarningKind.STREAM_CANNOT_MOVE_HOME,
                     "The placement of %s has too few servers, even with the site back: they stay where they are.",
                     streamsWithTooSmallHome);
         }

@@ -4,6 +4,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -61,15 +62,18 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
     private void addWarnings() {
         addCommonWarnings();
         findings.addWarning(
+                WarningKind.NO_CHANGES_UNTIL_SITE_RETURNS,
                 "Until the site is back, do not remove its servers, do not change the placement of its streams,"
                         + " and start no stand-in.");
         if (quorumChoice.uses(Technique.RESCUE)) {
             findings.addWarning(
+                    WarningKind.RESCUE_EXPIRES,
                     "A rescue lasts five minutes, on each server separately, and must be repeated to last longer."
                             + " It stays active if the site returns meanwhile: a new partition would then be dangerous, so wait"
                             + " until the rescue has ended.");
         } else {
             findings.addWarning(
+                    WarningKind.FOLLOW_UP_PLAN,
                     "The servers that this plan starts keep running until the site is back. They are members now;"
                             + " `stretchc plan --away "
                             + ShellWord.quote(context.failureScope().text()) + "` removes them.");

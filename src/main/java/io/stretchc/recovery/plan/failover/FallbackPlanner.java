@@ -5,6 +5,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -67,10 +68,12 @@ public final class FallbackPlanner extends AbstractScenarioPlanner {
                         "The invariants must hold in the cluster as it is now, except for the silent servers, the"
                                 + " lent tags and the changed placements, which `stretchc verify` names.");
 
-        waitReasons.stream().limit(MAX_WAITING_STREAM_WARNINGS).forEach(findings::addWarning);
-        temporaryTags.describeTemporaryTags().ifPresent(findings::addWarning);
+        waitReasons.stream()
+                .limit(MAX_WAITING_STREAM_WARNINGS)
+                .forEach(reason -> findings.addWarning(WarningKind.STREAM_STAYS_DEGRADED, reason));
+        temporaryTags.describeTemporaryTags().ifPresent(text -> findings.addWarning(WarningKind.TEMPORARY_TAGS, text));
         if (!deadPeers.isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.FOLLOW_UP_PLAN, """
                     When %s [is|are] back: `stretchc plan fallback --undo` brings everything home. If never: `stretchc plan
                     replace`.""", deadPeers);
         }

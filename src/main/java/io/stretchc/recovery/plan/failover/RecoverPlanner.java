@@ -6,8 +6,10 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.MoveCapacity;
@@ -40,13 +42,19 @@ import java.util.function.Predicate;
  * </ol>
  */
 public final class RecoverPlanner extends QuorumRecoveryPlanner {
-    private static final List<String> STAND_IN_WARNINGS = List.of(
-            "The stand-ins stay until the site is rebuilt, which `stretchc plan TOPOLOGY` plans. Never start a"
-                    + " lost server while its stand-in exists: both have the same name.",
-            "Streams with all copies in the lost site come back EMPTY and accept writes, without any warning,"
-                    + " even those that this plan cannot see. Compare counts, and restore them from a backup.",
-            "Do not stop or restart a survivor before its streams are complete on other survivors: two empty"
-                    + " stand-ins can elect a leader without it, and its data is then discarded.");
+    private static final List<PlanWarning> STAND_IN_WARNINGS = List.of(
+            new PlanWarning(
+                    WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
+                    "The stand-ins stay until the site is rebuilt, which `stretchc plan TOPOLOGY` plans. Never start a"
+                            + " lost server while its stand-in exists: both have the same name."),
+            new PlanWarning(
+                    WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY,
+                    "Streams with all copies in the lost site come back EMPTY and accept writes, without any warning,"
+                            + " even those that this plan cannot see. Compare counts, and restore them from a backup."),
+            new PlanWarning(
+                    WarningKind.SURVIVORS_MUST_KEEP_RUNNING,
+                    "Do not stop or restart a survivor before its streams are complete on other survivors: two empty"
+                            + " stand-ins can elect a leader without it, and its data is then discarded."));
 
     private final RecoveryOrder order;
     private final StreamRecoveryDecisions decisions;
@@ -383,19 +391,24 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 .ifPresent(findings::addWarning);
         addCommonWarnings();
         if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
-            findings.addWarning("Once there is a leader, `apply` looks for streams without a copy before it removes any"
-                    + " server. If there are any that this loss report does not name, it stops. Then make a new plan,"
-                    + " which continues from there.");
+            findings.addWarning(
+                    WarningKind.APPLY_STOPS_FOR_UNREPORTED_LOSS,
+                    "Once there is a leader, `apply` looks for streams without a copy before it removes any"
+                            + " server. If there are any that this loss report does not name, it stops. Then make a new plan,"
+                            + " which continues from there.");
         }
         for (String unusableBackup : context.input().unusableBackupReasons()) {
-            findings.warn("A backup cannot be used, so what only it contains does not come back: %s", unusableBackup);
+            findings.warn(
+                    WarningKind.BACKUP_UNUSABLE,
+                    "A backup cannot be used, so what only it contains does not come back: %s",
+                    unusableBackup);
         }
         List<String> singleReplicaStreams = context.streams(
                         stream -> !stream.isDegraded() && stream.impact() == LossEntry.Impact.SINGLE_ALIVE)
                 .map(stream -> stream.id().path())
                 .toList();
         if (!singleReplicaStreams.isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.SINGLE_REPLICA_SURVIVES, """
                     %s [stream has|streams have] a single replica, on a survivor, and [is|are] not affected; no other server has
                     [it|them]: %s.""", singleReplicaStreams.size(), singleReplicaStreams);
         }

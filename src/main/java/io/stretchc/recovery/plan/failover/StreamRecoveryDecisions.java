@@ -9,6 +9,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.context.PlacementSearch;
@@ -153,7 +154,10 @@ final class StreamRecoveryDecisions {
         if (fallbackTags.isPresent()) {
             moves.put(stream, fallbackTags.get());
         } else if (order == RecoveryOrder.STAND_INS) {
-            findings.warn("The %s has no other place on the survivors, and stays on the stand-ins.", stream.label());
+            findings.warn(
+                    WarningKind.STREAM_STAYS_ON_STAND_INS,
+                    "The %s has no other place on the survivors, and stays on the stand-ins.",
+                    stream.label());
         } else if (canScaleDown(stream)) {
             scaleDown(stream);
         } else {
@@ -178,16 +182,23 @@ final class StreamRecoveryDecisions {
             streamsRepairedInPlace.add(stream);
         } else if (fitsOwnPlacement(stream)) {
             findings.warn(
+                    WarningKind.STREAM_STAYS_DEGRADED,
                     "The %s accepts writes, but will not be whole before %s [answers|answer].",
-                    stream.label(), unreachablePeers);
+                    stream.label(),
+                    unreachablePeers);
         } else if (fallbackTags.isPresent()) {
             moves.put(stream, fallbackTags.get());
         } else if (canScaleDown(stream)) {
             scaleDown(stream);
         } else {
-            findings.warn("""
+            findings.warn(
+                    WarningKind.STREAM_STAYS_DEGRADED,
+                    """
                     The %s keeps %s of %s replicas: no fallback of its placement and no surviving site has enough
-                    servers.""", stream.label(), stream.holders().size(), stream.replicas());
+                    servers.""",
+                    stream.label(),
+                    stream.holders().size(),
+                    stream.replicas());
         }
     }
 
@@ -217,7 +228,10 @@ final class StreamRecoveryDecisions {
                     ? "`stretchc plan restore` scales it back."
                     : "The topology does not declare it, so no plan scales it back: when the site is back, use"
                             + " `nats stream edit --replicas=" + replicas + "`.";
-            findings.warn("""
+            WarningKind kind =
+                    failbackKnowsReplicas ? WarningKind.STREAM_SCALED_DOWN : WarningKind.STREAM_SCALED_DOWN_FOR_GOOD;
+            findings.warn(
+                    kind, """
                     The %s is scaled from %s to %s, since no placement has more servers without the site.
                     %s""", stream.label(), replicas, Messages.formatCount(finalReplicas, "replica"), failback);
         }
@@ -282,7 +296,7 @@ final class StreamRecoveryDecisions {
                     /* revivedByRemovals= */ true,
                     List.of());
             if (tryRestore(stream)) {
-                findings.warn("""
+                findings.warn(WarningKind.STREAM_ONLY_IN_BACKUP, """
                     Only a backup mentions the stream `%s` of `%s`, since no server lists streams now. If it was
                     deleted since, move the backup away, and make a new plan.""", id.name(), id.account());
             }
@@ -319,7 +333,7 @@ final class StreamRecoveryDecisions {
                 && stream.revivedByRemovals()
                 && !stream.unreachableHolders().isEmpty()) {
             findings.refuse(
-                    Reason.SURVIVORS_MISSING, """
+                    Reason.LAST_REPLICA_AT_RISK, """
                     No server that answers has a copy of the %s, and %s [has|have] one. Removing the lost servers
                     would give their places to empty servers, which elect a leader without that copy.
 
@@ -351,6 +365,8 @@ final class StreamRecoveryDecisions {
                     + " before that, if you want to restore it.";
         }
         findings.addLoss(loss);
-        findings.warn("The %s has no copy left and is not created anew: %s %s", label, cause, consequence);
+        WarningKind kind =
+                stream.revivedByRemovals() ? WarningKind.STREAM_REVIVED_EMPTY : WarningKind.STREAM_NOT_RECOVERED;
+        findings.warn(kind, "The %s has no copy left and is not created anew: %s %s", label, cause, consequence);
     }
 }

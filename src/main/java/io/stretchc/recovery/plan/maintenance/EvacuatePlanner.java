@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.context.Lists;
@@ -149,14 +150,14 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 .moveMetaLeader(context.preferredLeaders(finalHosts()), "lead-meta")
                 .addWithReason("A server that is to be stopped must not lead.");
 
-        findings.warn("""
+        findings.warn(WarningKind.FOLLOW_UP_PLAN, """
                     When this plan is done, `stretchc ok-to-stop` says whether the servers can be stopped. When they run again, `stretchc
                     plan TOPOLOGY` brings back leaders, and the streams that are then not at their declared placement.""");
         warnAboutArbitersWithoutStandIn();
         PlacementWarnings.describeManualFailback(context, movedToFallback, "plan failback")
                 .ifPresent(findings::addWarning);
         if (!movedWithinPlacement.isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.REPLICAS_NOT_MOVED_BACK, """
                     Replicas of %s move to other servers of the same placement, and `stretchc plan TOPOLOGY` leaves them there. If all
                     replicas of a stream are then in one site, `stretchc status` says so, and how to spread them.""", movedWithinPlacement);
         }
@@ -174,6 +175,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         for (ServerModel arbiter : arbiters) {
             if (!hasStandInElsewhere(arbiter)) {
                 findings.warn(
+                        WarningKind.ARBITER_WITHOUT_STAND_IN,
                         """
                     If the site `%s` is lost during the maintenance, nats-server %s needs a stand-in for `%s` too, and the
                     topology declares none. To be prepared, add one under `stand_ins` of another site: %s.""",

@@ -9,6 +9,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -87,20 +88,20 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                     and has no majority without it.
 
                     Start the servers that hold it. If they are gone for good, name them: `stretchc plan --lost
-                    SERVER,SERVER`.""");
+                    SERVER,SERVER TOPOLOGY`.""");
         } else if (peers.stream().map(Peer::name).toList().containsAll(stream.holders())) {
             refuseForStream(stream, Reason.SURVIVORS_MISSING, """
                     and no other server that answers has a copy of it.
 
-                    Make %s a member again: `stretchc plan readmit --keep-stores`; or back the stream up and delete it
+                    Make %s a member again: `stretchc plan readmit --keep-stores TOPOLOGY`; or back the stream up and delete it
                     first.""", stream.holders());
         } else if (candidates < stream.replicas()) {
             refuseForStream(stream, Reason.TOO_FEW_SERVERS, """
                     and no other server of its placement can take the place: it needs %s, and there are %s (503/10075).
 
-                    Give it servers, or another placement: `stretchc plan fallback`.""", stream.replicas(), candidates);
+                    Give it servers, or another placement: `stretchc plan fallback TOPOLOGY`.""", stream.replicas(), candidates);
         } else if (canBeChosenAgain(peers)) {
-            refuseForStream(stream, Reason.NOT_READY_TO_REJOIN, """
+            refuseForStream(stream, Reason.DEAD_PEER_COUNTS_AS_ALIVE, """
                     and the meta leader still counts one of them that does not answer as alive, as it does for 150 s to 240 s after a
                     kill: when another one leaves, it could be given the replica again.
 
@@ -185,10 +186,11 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
             findings.refuse(Reason.UNFINISHED, """
                     %s The reserve that stands in for it is still needed.
 
-                    Bring it back: `stretchc plan restore`, `readmit` or `return`. Or update the topology to the
+                    Bring it back: `stretchc plan restore TOPOLOGY`, `readmit` or `return`. Or update the topology to the
                     servers that run: increase `generation` of the servers that were replaced by one.""", problem);
         } else {
             findings.warn(
+                    WarningKind.DECLARED_SERVERS_MISSING,
                     "%s The topology declares it: `stretchc plan readmit` makes a removed server a member again.",
                     problem);
         }
@@ -274,11 +276,11 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                 ? "IV108 of `stretchc verify` names those of " + remainingServers + " that run another configuration."
                 : "nats-server " + context.version() + " does not report its configuration: look at the files of "
                         + remainingServers + ".";
-        findings.warn("""
+        findings.warn(WarningKind.STALE_ROUTES_REMAIN, """
                     What servers learned about former servers by gossip, such as connect URLs, disappears within seconds. A route in a
                     configuration does not: a server that has one keeps dialling it, and logs that it fails, until the server is reloaded
                     with the output of `stretchc compile`. %s""", howToCheck);
-        findings.warn("""
+        findings.warn(WarningKind.HARMLESS_TRACES_REMAIN, """
                     The members remember a removed name, and its id stays in their logs until those are compacted; neither has any effect.
                     Snapshots and journals of stretchc mention former servers as long as you keep them, but no command reads them unless
                     you name them.""");

@@ -10,6 +10,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
@@ -93,7 +94,7 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                 .map(stream -> StreamId.of(stream).path())
                 .toList();
         if (!atRisk.isEmpty()) {
-            findings.refuse(Reason.SURVIVORS_MISSING, """
+            findings.refuse(Reason.LAST_REPLICA_AT_RISK, """
                     %s must come back empty, and no other server has all messages of %s.
 
                     Save [it|them] with `stretchc backup`, delete [it|them], plan again, and restore afterwards with `stretchc
@@ -143,9 +144,12 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
 
         streams.forEach(stream -> findings.addLoss(describeLoss(stream)));
         addCommonWarnings();
-        findings.warn("""
-                    Stop the writers of %s until the plan is done: what the present leader still acknowledges is discarded.""", streams.stream().map(StreamAssessment::name).toList());
-        findings.warn("""
+        findings.warn(
+                WarningKind.WRITERS_MUST_STOP,
+                """
+                    Stop the writers of %s until the plan is done: what the present leader still acknowledges is discarded.""",
+                streams.stream().map(StreamAssessment::name).toList());
+        findings.warn(WarningKind.CONSUMERS_MAY_REDELIVER, """
                     Consumers may have lost their positions with the disks that came back empty. They then deliver messages again
                     that clients have acknowledged.""");
         String strategy = "A leader never takes messages from a follower. So " + Messages.quoteAll(laggingServers)

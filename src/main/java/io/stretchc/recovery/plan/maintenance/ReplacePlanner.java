@@ -7,6 +7,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
@@ -79,10 +80,10 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
             return;
         }
         if (context.isRunning(lostServer)) {
-            findings.refuse(Reason.LOST_SERVER_RUNNING, """
+            findings.refuse(Reason.REPLACED_SERVER_RUNNING, """
                     `%s` answers, so it is not gone.
 
-                    Stop it first if it is to be replaced; `stretchc status` shows its state.""", lostServer);
+                    Stop it first if it is to be replaced; `stretchc status TOPOLOGY` shows its state.""", lostServer);
         }
         checkOtherPeersHoldTheStreams();
         Optional<ServerModel> candidate =
@@ -116,18 +117,18 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         }
         List<String> withoutQuorum = affectedStreamNames(StreamAssessment::hasOnlyMinorityLeft);
         if (!withoutQuorum.isEmpty()) {
-            findings.refuse(Reason.SURVIVORS_MISSING, """
+            findings.refuse(Reason.STREAM_WITHOUT_QUORUM, """
                     The majority of %s does not answer.
 
-                    Start another of their servers first. If there is none, `stretchc plan --lost %s` gives them new
+                    Start another of their servers first. If there is none, `stretchc plan --lost %s TOPOLOGY` gives them new
                     replicas, and says what may be lost.""", withoutQuorum, ShellWord.quote(lostServer.text()));
         }
         List<String> withOtherDeadPeer = affectedStreamNames(stream -> stream.hasQuorum() && hasOtherDeadPeer(stream));
         if (!withOtherDeadPeer.isEmpty()) {
-            findings.refuse(Reason.SURVIVORS_MISSING, """
+            findings.refuse(Reason.OTHER_PEER_UNREACHABLE, """
                     Another server with a replica of %s does not answer, so it would not be whole with `%s` replaced.
 
-                    Start that server first; or give these streams other servers first: `stretchc plan fallback`.""", withOtherDeadPeer, lostServer);
+                    Start that server first; or give these streams other servers first: `stretchc plan fallback TOPOLOGY`.""", withOtherDeadPeer, lostServer);
         }
     }
 
@@ -272,16 +273,23 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
     }
 
     private void addWarnings(Successor successor) {
-        findings.warn("""
+        findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
                     Never start `%s` again: its store is outdated, and a removed name is not admitted. Delete its store before its
                     host is used for another server.""", lostServer);
         if (successor.model().role() == Role.REPLACEMENT) {
-            findings.warn("Afterwards, update the topology: increase `generation` of `%s` by one.", lostServer);
+            findings.warn(
+                    WarningKind.TOPOLOGY_UPDATE_NEEDED,
+                    "Afterwards, update the topology: increase `generation` of `%s` by one.",
+                    lostServer);
             return;
         }
         List<String> tags = successor.inheritedTags();
         String tagAdvice =
                 tags.isEmpty() ? "" : ", and give " + Messages.quote(successor.name()) + " " + Messages.quoteAll(tags);
-        findings.warn("Afterwards, update the topology: take `%s` out%s.", lostServer, tagAdvice);
+        findings.warn(
+                WarningKind.TOPOLOGY_UPDATE_NEEDED,
+                "Afterwards, update the topology: take `%s` out%s.",
+                lostServer,
+                tagAdvice);
     }
 }

@@ -8,6 +8,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -59,7 +60,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     @Override
     protected void decide() {
         if (KnownVersions.wasSkipped(target)) {
-            findings.refuse(Reason.VERSIONS, """
+            findings.refuse(Reason.NO_SUCH_VERSION, """
                     There is no nats-server %s.
 
                     The releases next to it are %s.""", target, KnownVersions.neighboursOf(target));
@@ -69,7 +70,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 .filter(running -> Upgrades.isUpgrade(target, running))
                 .max(Comparator.naturalOrder());
         if (newer.isPresent()) {
-            findings.refuse(Reason.VERSIONS, """
+            findings.refuse(Reason.DOWNGRADE, """
                     A server runs nats-server %s, which is newer than %s, and an older release may not be able to
                     read what a newer one has stored.
 
@@ -135,18 +136,18 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     private void warnAboutClients() {
         List<String> singleReplicaStreams = context.streamNames(stream -> stream.replicas() == 1);
         if (!singleReplicaStreams.isEmpty()) {
-            findings.warn("""
+            findings.warn(WarningKind.STREAM_INTERRUPTED, """
                     %s [has|have] one replica each, and cannot be used for some seconds while its server
                     restarts.""", singleReplicaStreams);
         }
         if (isIntroducedByUpgrade(ServerFact.UNKNOWN_FIELDS_REFUSED)) {
-            findings.warn("""
+            findings.warn(WarningKind.UNKNOWN_FIELDS_REFUSED, """
                     From nats-server %s on, a request to JetStream with an unknown field is refused. Servers of 2.11 log such
                     requests: look for `Invalid JetStream request`, and update these clients
                     first.""", ServerFact.UNKNOWN_FIELDS_REFUSED.since());
         }
         if (isIntroducedByUpgrade(ServerFact.WILDCARD_SUBSCRIPTIONS_COVERED)) {
-            findings.warn("""
+            findings.warn(WarningKind.WILDCARD_SUBSCRIPTIONS_REFUSED, """
                     Clients can lose subscriptions: nats-server %s refuses a wildcard subscription that the user's allow list
                     does not cover completely, such as `foo.>` where `foo.*` is allowed. Widen such permissions
                     first.""", target);
@@ -169,29 +170,35 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                     `max_consumers`, and only then upgrade to
                     %s.""", context.version(), intermediate, target);
         }
-        findings.warn("""
+        findings.warn(WarningKind.CONSUMER_LIMIT_REACHED, """
                     %s [has|have] %s consumers or more, and nats-server %s refuses further ones.
                     %s""", atLimit, DEFAULT_MAX_CONSUMERS, target, remedy);
     }
 
     private void warnAboutOperations() {
-        findings.warn("""
+        findings.warn(WarningKind.NO_CHANGES_DURING_PLAN, """
                     Move, scale and create no stream before the last server runs %s: between releases such a change may be blocked,
                     or be lost without an error.""", target);
         String topologyFile = DisplayedArgument.quote(context.input().source().file());
         Technique oldTechnique = Technique.bestOn(context.version());
         Technique newTechnique = Technique.bestOn(target);
         if (oldTechnique != newTechnique) {
-            findings.warn("""
+            findings.warn(
+                    WarningKind.RECOVERY_TECHNIQUE_CHANGES,
+                    """
                     After the upgrade, the loss of a site needs another technique: %s instead of %s. `stretchc validate
                     --server-version %s %s` says what the topology must keep ready for
-                    it.""", newTechnique.title(), oldTechnique.title(), target, topologyFile);
+                    it.""",
+                    newTechnique.title(),
+                    oldTechnique.title(),
+                    target,
+                    topologyFile);
         }
         String flagAdvice = usesFeatureFlag
                 ? " Then remove the feature flag: `stretchc plan converge --restart " + topologyFile
                         + "` restarts the servers once more, one at a time."
                 : "";
-        findings.warn("""
+        findings.warn(WarningKind.TOPOLOGY_UPDATE_NEEDED, """
                     When all is done, set `server_version: %s` in the topology, and compile it again: the configurations stay as they
                     are until then.%s""", target, flagAdvice);
     }

@@ -8,6 +8,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.ConsumerLoss.Outcome;
+import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -16,6 +17,8 @@ import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the loss report for consumers with fewer replicas than their stream, or without a quorum. */
 class ConsumerLossesTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("consumers");
     /** {@code us_2} is unreachable and has the only replica of {@code c1}. */
     private static Plan planWithUnreachableServer(Scenario scenario) {
         World world = World.healthy();
@@ -41,7 +45,7 @@ class ConsumerLossesTest {
                 .satisfies(l -> {
                     assertThat(l.consumers()).containsExactly("c1");
                     assertThat(l.outcome()).isEqualTo(Outcome.LOST);
-                    assertThat(l.reason()).contains("`us_2`", "may be delivered again", "start `us_2` instead");
+                    GOLDEN.assertMatches("reset while its server may return", l.reason());
                 });
     }
 
@@ -84,15 +88,13 @@ class ConsumerLossesTest {
     @Test
     void unlistedConsumersCauseWarning() {
         World world = LostSite.of("2.10.27").gap("account APP", "its list of streams could not be read");
-        String warning = "Nobody lists the consumers of `APP/em2`, `APP/foo` now.";
+        PlanResult recovery = LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null);
+        PlanResult bridge = LostSite.result(world, LostSite.RICH, new Scenario.Bridge(new SiteName("us")), null);
 
-        assertThat(warnings(world, new Scenario.Recover(new SiteName("us")))).anyMatch(w -> w.startsWith(warning));
-        assertThat(warnings(world, new Scenario.Bridge(new SiteName("us")))).noneMatch(w -> w.startsWith(warning));
-    }
-
-    private static List<String> warnings(World world, Scenario scenario) {
-        return LostSite.planned(LostSite.result(world, LostSite.RICH, scenario, null))
-                .warnings();
+        assertThat(Warnings.only(recovery, WarningKind.CONSUMERS_UNLISTED))
+                .contains("`APP/em2`, `APP/foo`")
+                .doesNotContain("usr3", "r1em");
+        assertThat(Warnings.kinds(bridge)).doesNotContain(WarningKind.CONSUMERS_UNLISTED);
     }
 
     /** Consumers of a restored stream get the position of the backup; those of a recreated stream are lost. */
@@ -104,7 +106,7 @@ class ConsumerLossesTest {
                 .satisfies(l -> {
                     assertThat(l.consumers()).containsExactly("dur");
                     assertThat(l.outcome()).isEqualTo(Outcome.GOES_BACK);
-                    assertThat(l.reason()).contains("at the positions in its backup", "may be delivered again");
+                    GOLDEN.assertMatches("restored from a backup", l.reason());
                 });
         assertThat(PlannedScenario.of("recover-anew", "2.12.8").plan().consumers())
                 .filteredOn(l -> l.stream().equals("foo"))

@@ -13,6 +13,8 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
@@ -67,7 +69,7 @@ class ResumeCopyingTest {
         assertThat(recover(world).losses())
                 .filteredOn(l -> l.stream().equals("usr3"))
                 .singleElement()
-                .satisfies(l -> assertThat(l.reason()).contains("is still in `r1em`"));
+                .satisfies(l -> assertThat(l.reason()).contains("`r1em`", "`stretchc backup`"));
     }
 
     /** The copying streams move next, and a move can undo an earlier leader transfer. */
@@ -107,20 +109,21 @@ class ResumeCopyingTest {
 
     @ParameterizedTest
     @CsvSource({"2.9.25, false", "2.14.10, true", "2.15.3, false"})
-    void scaleDownThatMaySkipSourcedMessagesCausesWarning(String version, boolean some) {
+    void scaleDownThatMaySkipSourcedMessagesCausesWarning(String version, boolean warns) {
         World world = LostSite.beforeLoss(version);
         world.stream("foo").more = ",\"sources\":[{\"name\":\"em2\"}]";
-        Plan plan = LostSite.planned(LostSite.result(
+        PlanResult result = LostSite.result(
                 world,
                 Topologies.resolve(LostSite.TEXT
                         .replace("replicas: 3, placement: ha1", "replicas: 1, placement: ha1")
                         .replace("server_version: 2.10.27", "server_version: " + version)),
                 LostSite.change(List.of(), List.of()),
-                null));
+                null);
 
-        assertThat(LostSite.ids(plan)).contains("scale-APP-foo");
-        assertThat(plan.warnings().stream().anyMatch(w -> w.startsWith("`foo` takes messages from other streams.")))
-                .isEqualTo(some);
+        assertThat(LostSite.ids(LostSite.planned(result))).contains("scale-APP-foo");
+        assertThat(Warnings.texts(result, WarningKind.SOURCED_MESSAGES_SKIPPED))
+                .hasSize(warns ? 1 : 0)
+                .allMatch(text -> text.contains("`foo`"));
     }
 
     private static Plan restore(World world) {

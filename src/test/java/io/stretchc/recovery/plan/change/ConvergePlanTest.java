@@ -19,6 +19,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.ChangedTopology;
 import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
@@ -29,6 +30,8 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -47,12 +50,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConvergePlanTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("converge");
+
     @Test
     void movingDataIsRiskyButAddingServersIsSafe() {
         List<Step> steps = ChangedTopology.plan("2.12.15").steps();
 
         assertThat(step(steps, "start-us_9").risk()).isEqualTo(Risk.SAFE);
-        assertThat(step(steps, "start-us_9").undo()).contains("remove it from the meta group");
+        GOLDEN.assertMatches(
+                "undo of a join", String.valueOf(step(steps, "start-us_9").undo()));
         assertThat(step(steps, "move-APP-moves").risk()).isEqualTo(Risk.DISRUPTIVE);
         assertThat(step(steps, "create-APP-copies").risk()).isEqualTo(Risk.SAFE);
     }
@@ -60,10 +66,12 @@ class ConvergePlanTest {
     /** The new server may have been removed shortly before. */
     @Test
     void joiningServerMayHaveToWaitUntilItsNameIsAdmitted() {
-        assertThat(ChangedTopology.plan("2.12.15").warnings())
-                .contains(
-                        "If `us_9` was removed shortly before, the meta group refuses its name for five minutes after the"
-                                + " removal. The plan then waits until they have passed.");
+        String warning = Warnings.only(
+                ChangedTopology.result(ChangedTopology.cluster("2.12.15"), "", ""),
+                WarningKind.ADMISSION_MAY_BE_DELAYED);
+
+        assertThat(warning).contains("`us_9`");
+        GOLDEN.assertMatches("delayed admission where removed names expire", warning);
     }
 
     /** The meta leader lets any member of a new stream lead. */
@@ -90,10 +98,10 @@ class ConvergePlanTest {
         assertThat(LostSite.ids(restored)).contains("restore-APP-foo");
         assertThat(restored.losses())
                 .singleElement()
-                .satisfies(l -> assertThat(l.reason()).contains("what was acknowledged after that is lost"));
-        assertThat(LostSite.planned(LostSite.result(world, World.TOPOLOGY, change, null))
-                        .warnings())
-                .anyMatch(w -> w.contains("`foo` of `APP` is created empty") && w.contains("`--backups DIR`"));
+                .satisfies(l -> assertThat(l.backup()).isEqualTo(LostSite.BACKUP));
+        assertThat(Warnings.only(
+                        LostSite.result(world, World.TOPOLOGY, change, null), WarningKind.STREAM_CREATED_EMPTY))
+                .contains("`foo`", "`APP`", "`--backups DIR`");
     }
 
     /** A server closes the routes that its new list no longer has, even to servers that run. */
@@ -123,7 +131,7 @@ class ConvergePlanTest {
                 .singleElement()
                 .satisfies(c -> {
                     assertThat(c.outcome()).isEqualTo(ConsumerLoss.Outcome.LOST);
-                    assertThat(c.reason()).endsWith("`nats consumer edit --replicas=3 foo dur`.");
+                    assertThat(c.reason()).contains("`nats consumer edit --replicas=3 foo dur`");
                 });
     }
 
@@ -132,9 +140,7 @@ class ConvergePlanTest {
         Step edit = step(ChangedTopology.plan("2.12.15").steps(), "edit-APP-foo");
 
         assertThat(edit.risk()).isEqualTo(Risk.IRREVERSIBLE);
-        assertThat(edit.reason())
-                .startsWith(
-                        "By the topology, `max_age` is new: `1h`. Changing `max_age` deletes up to 5 of the 5 messages");
+        GOLDEN.assertMatches("reason of an edit that deletes messages", edit.reason());
         assertThat(edit.undo()).isNull();
         assertThat(edit.byHand().commands())
                 .singleElement()
@@ -165,7 +171,9 @@ class ConvergePlanTest {
         assertThat(LostSite.result(world, UnreachableServerFixtures.TOPOLOGY, converge, null))
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
-                        r -> assertThat(r.reasons()).extracting(Refusal::reason).containsExactly(Reason.VERSIONS));
+                        r -> assertThat(r.reasons())
+                                .extracting(Refusal::reason)
+                                .containsExactly(Reason.DECLARED_VERSION_OUTDATED));
 
         world.server("us_1").version = "2.12.14";
         assertThat(LostSite.result(world, UnreachableServerFixtures.TOPOLOGY, converge, null))
@@ -178,10 +186,10 @@ class ConvergePlanTest {
         world.server("us_1").tags = Stream.concat(world.server("us_1").tags.stream(), Stream.of("!jetstream"))
                 .toList();
 
-        assertThat(LostSite.planned(ChangedTopology.result(world, "us_1", "")).warnings())
-                .first()
-                .asString()
-                .startsWith("This plan ends the evacuation of `us_1`: streams and leaders come back");
+        PlanResult result = ChangedTopology.result(world, "us_1", "");
+
+        assertThat(Warnings.kinds(result)).startsWith(WarningKind.EVACUATION_ENDS);
+        assertThat(Warnings.only(result, WarningKind.EVACUATION_ENDS)).contains("`us_1`");
     }
 
     @Test
@@ -192,7 +200,7 @@ class ConvergePlanTest {
         Step edit = step(LostSite.planned(ChangedTopology.result(world, "", "")).steps(), "edit-APP-moves");
 
         assertThat(edit.risk()).isEqualTo(Risk.SAFE);
-        assertThat(edit.reason()).isEqualTo("By the topology, `max_age` is gone: `1h`.");
+        GOLDEN.assertMatches("reason of an edit that removes a limit", edit.reason());
         assertThat(edit.byHand().commands()).singleElement().asString().doesNotContain("max_age");
     }
 
@@ -230,11 +238,10 @@ class ConvergePlanTest {
                 "monitor: 8222 }, tags: [\"ha:2\"]",
                 "monitor: 8222 }, tags: [\"ha:1\"]");
 
-        assertThat(plan.losses())
-                .singleElement()
-                .satisfies(l -> assertThat(l.reason())
-                        .isEqualTo("Its replicas are in 2 sites now. When this plan is done, all of them may be in one"
-                                + " site, and are then lost with it."));
+        assertThat(plan.losses()).extracting(LossEntry::impact).containsExactly(LossEntry.Impact.FEWER_SITES);
+        GOLDEN.assertMatches(
+                "loss of a stream that may end in one site",
+                plan.losses().get(0).reason());
     }
 
     /** The plan for a healthy cluster whose topology has other texts in place of these. */
@@ -261,11 +268,11 @@ class ConvergePlanTest {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("moves").subjects = List.of("moves.>", "old.*");
 
-        Plan plan = LostSite.planned(ChangedTopology.result(world, "", ""));
+        PlanResult result = ChangedTopology.result(world, "", "");
 
-        assertThat(step(plan.steps(), "edit-APP-moves").risk()).isEqualTo(Risk.DISRUPTIVE);
-        assertThat(plan.warnings())
-                .anyMatch(w -> w.contains("no longer takes all messages of") && w.contains("`old.*`"));
+        assertThat(step(LostSite.planned(result).steps(), "edit-APP-moves").risk())
+                .isEqualTo(Risk.DISRUPTIVE);
+        assertThat(Warnings.only(result, WarningKind.SUBJECTS_DROPPED)).contains("`old.*`");
     }
 
     @Test
@@ -273,10 +280,9 @@ class ConvergePlanTest {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("foo").storage = "memory";
 
-        assertThat(LostSite.refused(ChangedTopology.result(world, "", "")))
-                .singleElement()
-                .satisfies(
-                        refusal -> assertThat(refusal.problem()).contains("`APP/foo`", "`storage` `memory` → `file`"));
+        assertThat(LostSite.refusedFor(Reason.UNSUPPORTED_CHANGE, ChangedTopology.result(world, "", ""))
+                        .problem())
+                .containsSubsequence("`APP/foo`", "`storage`", "`memory`", "`file`");
     }
 
     @ParameterizedTest
@@ -298,7 +304,8 @@ class ConvergePlanTest {
 
         if (changed == null) {
             assertThat(LostSite.refused(result))
-                    .anyMatch(r -> r.problem().contains("nats-server " + version + " does not make"));
+                    .anyMatch(r -> r.reason() == Reason.UNSUPPORTED_CHANGE
+                            && r.problem().contains(version));
         } else {
             var edit = (EditStream)
                     step(LostSite.planned(result).steps(), "edit-APP-moves").action();
@@ -316,7 +323,7 @@ class ConvergePlanTest {
         assertThat(LostSite.planned(ChangedTopology.result(world, "", "")).steps())
                 .filteredOn(s -> s.id().text().equals("edit-APP-moves"))
                 .singleElement()
-                .satisfies(s -> assertThat(s.reason()).contains("It lacks 7 messages of its origin now"));
+                .satisfies(s -> GOLDEN.assertMatches("reason of promoting a mirror that lags", s.reason()));
     }
 
     /** An operator promoted a mirror, or recreated a declared stream as a mirror. */
@@ -368,10 +375,9 @@ class ConvergePlanTest {
         World world = ChangedTopology.cluster("2.12.15");
         world.server("us_1").configured = null;
 
-        assertThat(LostSite.refused(ChangedTopology.result(world, "us_1", "")))
-                .singleElement()
-                .satisfies(r -> assertThat(r.problem())
-                        .startsWith("`us_1` did not report when it last loaded its configuration"));
+        assertThat(LostSite.refusedFor(Reason.RELOAD_UNVERIFIABLE, ChangedTopology.result(world, "us_1", ""))
+                        .problem())
+                .contains("`us_1`");
         assertThat(ChangedTopology.result(world, "", "us_1")).isInstanceOf(PlanResult.Planned.class);
     }
 
@@ -379,11 +385,11 @@ class ConvergePlanTest {
     void serverThatPlanStartsIsNotReportedAsGap() {
         World world = ChangedTopology.cluster("2.12.15").gap("server us_9", "did not answer");
 
-        assertThat(LostSite.planned(ChangedTopology.result(world, "", "")).warnings())
-                .noneMatch(w -> w.contains("gap"));
-        assertThat(LostSite.planned(ChangedTopology.result(world.gap("account APP", "is slow"), "", ""))
-                        .warnings())
-                .anyMatch(w -> w.contains("has a gap") && w.contains("is slow"));
+        assertThat(Warnings.kinds(ChangedTopology.result(world, "", ""))).doesNotContain(WarningKind.OBSERVATION_GAPS);
+        world.gap("account APP", "is slow");
+        assertThat(Warnings.only(ChangedTopology.result(world, "", ""), WarningKind.OBSERVATION_GAPS))
+                .contains("is slow")
+                .doesNotContainPattern("\\d");
     }
 
     @Test
@@ -394,11 +400,11 @@ class ConvergePlanTest {
         cache.storage = "memory";
         world.with("cache", cache);
 
-        assertThat(LostSite.planned(ChangedTopology.result(world, "", "us_3")).warnings())
-                .anyMatch(w -> w.contains("5 messages are lost"));
-        assertThat(LostSite.planned(ChangedTopology.result(world, "us_3", "us_2"))
-                        .warnings())
-                .noneMatch(w -> w.contains("messages are lost"));
+        assertThat(Warnings.only(ChangedTopology.result(world, "", "us_3"), WarningKind.MEMORY_STREAM_LOST))
+                .contains("`us_3`", "cache")
+                .containsPattern("\\b5\\b");
+        assertThat(Warnings.kinds(ChangedTopology.result(world, "us_3", "us_2")))
+                .doesNotContain(WarningKind.MEMORY_STREAM_LOST);
     }
 
     @Test
@@ -462,14 +468,22 @@ class ConvergePlanTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "us_9 | | Nothing: no stream is affected.",
-                " | APP/copies | Nothing: every stream stays on its servers.",
-                " | APP/moves | Nothing: a stream leaves a server only when others hold all of its messages.",
+                "us_9 | | data at risk when a server joins",
+                " | APP/copies | data at risk when a stream is created",
+                " | APP/moves | data at risk when a stream moves",
             })
-    void convergeReportsDataAtRisk(@Nullable String servers, @Nullable String streams, String loss) {
+    void convergeReportsDataAtRisk(@Nullable String servers, @Nullable String streams, String title) {
         Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), servers, streams));
 
-        assertThat(MarkdownPlan.render(new PlanView(plan, "", ""))).contains("## What may be lost\n\n" + loss);
+        assertThat(plan.losses()).isEmpty();
+        GOLDEN.assertMatches(title, renderSummary(plan));
+    }
+
+    /** Returns the first section of a plan in Markdown, which covers the data at risk. */
+    private static String renderSummary(Plan plan) {
+        return MarkdownPlan.render(new PlanView(plan, "", ""))
+                .split("\n## ", -1)[1]
+                .strip();
     }
 
     @Test
@@ -477,7 +491,7 @@ class ConvergePlanTest {
         Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), "us_3", "APP/foo"));
 
         assertThat(plan.losses()).extracting(LossEntry::deleted).contains(new LossEntry.Deletion(5, true));
-        assertThat(MarkdownPlan.render(new PlanView(plan, "", ""))).contains("| messages deleted |", "an upper bound");
+        GOLDEN.assertMatches("data at risk when a limit deletes messages", renderSummary(plan));
     }
 
     /** A partial change leaves the rest of the cluster alone, and keeps the safety rules. */

@@ -17,6 +17,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Simulator;
 import java.util.List;
@@ -116,7 +117,8 @@ final class DeadEndStatesTest {
 
         assertThat(LostSite.refused(Planner.plan(input.withFailureScope(away.site()), away)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.problem()).startsWith("`old_1` is a member that the topology no longer"));
+                .returns(Refusal.Reason.CONFIGURATION_UNKNOWN, Refusal::reason)
+                .satisfies(r -> assertThat(r.problem()).contains("`old_1`"));
     }
 
     /** The stream's new peers are empty, and do not vote while it has lost peers (2.12.15). */

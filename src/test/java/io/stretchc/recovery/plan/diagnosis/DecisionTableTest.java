@@ -77,7 +77,8 @@ class DecisionTableTest {
                         Kind.UNREACHABLE_SITES);
             case NO_SHARED_QUORUM ->
                 example(decideWithoutConnectedCluster(), "SURVIVORS_MISSING", Kind.CONNECTED_CLUSTERS_UNREACHABLE);
-            case NO_META_LEADER -> example(decide(World.healthy().leaderless()), "NO_LEADER", Kind.NO_META_LEADER);
+            case NO_META_LEADER ->
+                example(decide(World.healthy().leaderless()), "ELECTION_PENDING", Kind.NO_META_LEADER);
             case STREAM_LACKS_PEERS ->
                 example(decide(streamLackingAPeer(), "fallback"), "fallback", Kind.STREAMS_LACKING_PEERS);
             case SERVER_JUST_STARTED ->
@@ -127,7 +128,7 @@ class DecisionTableTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TOO_FEW_SERVERS", "INSUFFICIENT_STORAGE", "VERSIONS"})
+    @EnumSource(names = {"TOO_FEW_SERVERS", "INSUFFICIENT_STORAGE", "VERSIONS", "DECLARED_VERSION_OUTDATED"})
     void aBlockedChangeIsNotHiddenByMovingLeaders(Reason reason) {
         assertThat(answerOf(decide(World.healthy(), refusal(reason), "home"))).isEqualTo(reason.name());
     }
@@ -208,7 +209,8 @@ class DecisionTableTest {
         List<String> streams = IntStream.range(0, 25).mapToObj(i -> "s" + i).toList();
 
         assertThat(new DiagnosticFinding(Kind.STREAMS_WITHOUT_QUORUM, streams).describe())
-                .endsWith("s9 and 15 more");
+                .containsSubsequence("s9", "15")
+                .doesNotContain("s10");
     }
 
     private static World staleLeader() {

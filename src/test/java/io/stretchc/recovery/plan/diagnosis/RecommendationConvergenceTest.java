@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,11 +48,28 @@ import org.junit.jupiter.params.provider.ValueSource;
  * sequence may return to an earlier state, or end before the cluster is as declared.
  */
 class RecommendationConvergenceTest {
+    private static final int SAMPLED_SEEDS = 300;
+    /** The refusals after which the operator must edit the topology, wait or resume a plan, which this test cannot do. */
+    private static final Set<Refusal.Reason> NEEDS_OPERATOR = Set.of(
+            Refusal.Reason.DECLARED_VERSION_OUTDATED,
+            Refusal.Reason.ELECTION_PENDING,
+            Refusal.Reason.LOST_SERVER_RUNNING,
+            Refusal.Reason.OUTDATED_NAMES,
+            Refusal.Reason.HOLDER_STILL_NEEDED,
+            Refusal.Reason.STREAM_NOT_SETTLED);
+
     private final Set<World> visited = new HashSet<>();
     private final TreeSet<String> problems = new TreeSet<>();
 
+    @Tag("exhaustive")
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.15.3"})
+    @ValueSource(strings = {"2.9.10", "2.12.8", "2.12.15"})
+    void followingRecommendationsReachesTheDeclaredStateOnOtherVersions(String version) {
+        followingRecommendationsReachesTheDeclaredState(version);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.15.3"})
     void followingRecommendationsReachesTheDeclaredState(String version) {
         for (String word : PlannedScenario.WORDS) {
             boolean bridged = !word.equals("bridge") || !version.equals("2.12.15"); // nothing can bridge a loss there
@@ -66,8 +84,15 @@ class RecommendationConvergenceTest {
         assertThat(String.join("\n", problems)).isEmpty();
     }
 
+    @Tag("exhaustive")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.3"})
+    void aPlanInterruptedAfterAnyStepIsNoDeadEndOnOtherVersions(String version) {
+        aPlanInterruptedAfterAnyStepIsNoDeadEnd(version);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "2.12.15")
     void aPlanInterruptedAfterAnyStepIsNoDeadEnd(String version) {
         for (String word :
                 List.of("recover", "restore", "restore-same-names", "return", "replace", "readmit", "purge")) {
@@ -132,7 +157,17 @@ class RecommendationConvergenceTest {
     /** No snapshot may lead to an unsafe plan either, for which the verifier throws. */
     @Test
     void everyRefusalOfAnOddSnapshotHasARemedy() {
-        for (long seed = 1; seed <= 1500; seed++) {
+        assertRefusalsHaveRemedies(1, SAMPLED_SEEDS);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void everyRefusalOfManyMoreOddSnapshotsHasARemedy() {
+        assertRefusalsHaveRemedies(SAMPLED_SEEDS + 1, 1500);
+    }
+
+    private void assertRefusalsHaveRemedies(long firstSeed, long lastSeed) {
+        for (long seed = firstSeed; seed <= lastSeed; seed++) {
             ClusterSnapshot odd = OddSnapshotsTest.odd(seed);
             if (SnapshotConsistency.findContradiction(odd).isEmpty()
                     && recommend(LostSite.RICH, odd) instanceof PlanResult.Refused refused) {
@@ -251,15 +286,8 @@ class RecommendationConvergenceTest {
         return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
     }
 
-    /** Returns whether the operator must edit the topology or wait, which this test cannot do. */
     private static boolean needsOperator(PlanResult.Refused refused) {
-        return refused.reasons().stream()
-                .allMatch(r -> r.remedy().startsWith("Declare what runs")
-                        || r.remedy().startsWith("Look again in 20 s")
-                        || r.remedy().contains("apply that plan again")
-                        || r.remedy().contains("Write this into the topology")
-                        || r.remedy().startsWith("Wait until")
-                        || r.remedy().startsWith("Plan again when it is whole"));
+        return refused.reasons().stream().map(Refusal::reason).allMatch(NEEDS_OPERATOR::contains);
     }
 
     /** Resets the process ids, so that the next plan can restart servers: a start always gives the same new id. */

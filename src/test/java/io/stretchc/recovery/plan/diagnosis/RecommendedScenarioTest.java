@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.Links;
+import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -129,18 +130,14 @@ class RecommendedScenarioTest {
     @Test
     void aPartitionOrAnUnclearLeaderIsRefused() {
         World cut = World.healthy().partitioned(US).leaderless();
-        assertThat(recommend(cut)).isEqualTo("MEMBERS_UNCLEAR");
-        assertThat(LostSite.result(cut, World.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null))
-                .isInstanceOfSatisfying(
-                        PlanResult.Refused.class,
-                        refused -> assertThat(refused.reasons())
-                                .singleElement()
-                                .satisfies(r -> assertThat(r.problem() + r.remedy())
-                                        .contains("`us_3` are not lost", "do not force a quorum")));
+        assertThat(recommend(cut)).isEqualTo("PARTITIONED");
+        PlanResult forced = LostSite.result(cut, World.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null);
+        assertThat(LostSite.refusedFor(Refusal.Reason.PARTITIONED, forced).problem())
+                .contains("`us_3`");
         assertThat(recommend(World.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT_BRAIN");
         assertThat(recommend(World.healthy().withoutJszReply("emea_1").claimedBy("emea_2")))
                 .isEqualTo("MEMBERS_UNCLEAR");
-        assertThat(recommend(World.healthy().leaderless())).isEqualTo("NO_LEADER");
+        assertThat(recommend(World.healthy().leaderless())).isEqualTo("ELECTION_PENDING");
     }
 
     @Test
@@ -161,15 +158,9 @@ class RecommendedScenarioTest {
 
         var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         for (Scenario moving : List.of(new Scenario.Home(), LostSite.change(List.of(), List.of()))) {
-            assertThat(Planner.plan(input, moving))
-                    .isInstanceOfSatisfying(
-                            PlanResult.Refused.class,
-                            refused -> assertThat(refused.reasons())
-                                    .singleElement()
-                                    .satisfies(r -> assertThat(r.problem())
-                                            .isEqualTo("The stream `foo` of `APP` has no leader."))
-                                    .satisfies(r -> assertThat(r.remedy())
-                                            .containsSubsequence("look again then", "stretchc explain IV204")));
+            Refusal refusal = LostSite.refusedFor(Refusal.Reason.STREAM_WITHOUT_LEADER, Planner.plan(input, moving));
+            assertThat(refusal.problem()).contains("`foo`", "`APP`");
+            assertThat(refusal.suggestedRemedy()).isEqualTo(Invariant.IV204.suggestedRemedy());
         }
 
         world.server("us_1").storage = 100; // at its limit

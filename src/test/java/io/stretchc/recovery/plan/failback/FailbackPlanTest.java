@@ -7,6 +7,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -15,6 +16,8 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.World;
@@ -33,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests restores and returns for each class of versions, and their refusals, on the fixtures of {@link AfterRecovery}.
  */
 class FailbackPlanTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("failback");
     private static final SiteName US = new SiteName("us");
     private static final Scenario RESTORE = new Scenario.Restore(US);
     private static final Scenario RETURN = new Scenario.Return(US);
@@ -95,28 +99,27 @@ class FailbackPlanTest {
         var withoutReplacements = new Scenario.Restore(new SiteName("emea"));
 
         for (Scenario restore : List.of(RESTORE, withoutReplacements)) {
-            assertThat(LostSite.result(world, LostSite.RICH, restore, null))
-                    .isInstanceOfSatisfying(
-                            PlanResult.NothingToDo.class,
-                            n -> assertThat(n.why()).contains("the site was not given up"));
+            GOLDEN.assertMatches(
+                    "nothing to do because " + restore.site() + " was never lost",
+                    LostSite.nothingToDo(LostSite.result(world, LostSite.RICH, restore, null)));
         }
 
         world.killed("us_3");
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, RESTORE, null)))
-                .anySatisfy(r -> assertThat(r.problem()).contains("was not given up"))
-                .noneSatisfy(r -> assertThat(r.remedy()).startsWith("Stop it"));
+                .extracting(Refusal::reason)
+                .contains(Reason.SITE_NOT_GIVEN_UP)
+                .doesNotContain(Reason.FORMER_NAME_RUNNING, Reason.REMOVED_WHILE_RUNNING);
     }
 
     /** No reachable server knows the stream's number of replicas, so a wait for them would never end. */
     @Test
     void returnDoesNotWaitForStreamWithoutConfiguration() {
         ClusterSnapshot seen = SnapshotProjection.of(AfterRecovery.bridged("2.10.27"), "STRETCH");
-        Plan plan = LostSite.planned(
-                Planner.plan(new PlanInput(LostSite.RICH, LostSite.SOURCE, seen, "sha256:s", null), RETURN));
+        PlanResult result = Planner.plan(new PlanInput(LostSite.RICH, LostSite.SOURCE, seen, "sha256:s", null), RETURN);
+        Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("await-APP-foo").doesNotContain("await-APP-usr3");
-        assertThat(plan.warnings())
-                .anySatisfy(w -> assertThat(w).startsWith("The meta leader lists the stream `usr3` of `APP`"));
+        assertThat(Warnings.only(result, WarningKind.STREAM_STATE_UNKNOWN)).contains("`usr3`", "`APP`");
         assertThat(plan.losses()).anyMatch(l -> l.stream().equals("usr3"));
         assertThat(Simulator.prove(World.of(seen, LostSite.RICH), plan).violations())
                 .isEmpty();
@@ -161,10 +164,10 @@ class FailbackPlanTest {
 
     @Test
     void restoreLeavesUndeclaredStreamAndWarns() {
-        Plan plan = AfterRecovery.restore("2.10.27");
+        PlanResult result = AfterRecovery.result(AfterRecovery.recovered("2.10.27"), RESTORE);
 
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("`em2`") && w.contains("stays as it is"));
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("`usr3`") && w.contains("backup"));
+        assertThat(Warnings.only(result, WarningKind.STREAM_HOME_UNKNOWN)).contains("`em2`");
+        assertThat(Warnings.only(result, WarningKind.STREAM_NOT_RECOVERED)).contains("`usr3`");
     }
 
     @ParameterizedTest
@@ -252,7 +255,7 @@ class FailbackPlanTest {
         World back = AfterRecovery.after(
                 AfterRecovery.bridged("2.10.27"), new StartServer(new ServerName("us_1"), Role.SERVER, US, false));
 
-        assertThat(reasons(back, RESTORE)).contains(Reason.LOST_SERVER_RUNNING);
+        assertThat(reasons(back, RESTORE)).contains(Reason.SITE_NOT_GIVEN_UP);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -19,6 +20,8 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -46,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How removed servers become members again, and what is refused. */
 class ReadmitTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("readmit");
     private static final SiteName US = new SiteName("us");
 
     @ParameterizedTest
@@ -110,8 +114,8 @@ class ReadmitTest {
                 .singleElement()
                 .satisfies(r -> {
                     assertThat(r.reason()).isEqualTo(Refusal.Reason.JETSTREAM_DISABLED);
-                    assertThat(r.problem()).startsWith("The meta group counts `us_2`, but JetStream is off");
-                    assertThat(r.remedy()).contains("make room, and restart it with its store");
+                    assertThat(r.problem()).contains("`us_2`");
+                    GOLDEN.assertMatches("remedy for a member with disabled JetStream", r.remedy());
                 });
     }
 
@@ -281,11 +285,13 @@ class ReadmitTest {
     @Test
     void currentMemberIsUntouchedWhenAnotherIsReadmitted() {
         World world = StalePeerFixtures.removed("2.15.1", "us_1");
-        Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2"), null));
+        PlanResult result = LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2"), null);
+        Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("start-us_1").doesNotContain("stop-us_2", "start-us_2", "restart-us_2");
-        assertThat(plan.warnings())
-                .contains("`us_2` is a member of the meta group, and answers: nothing changes for it.");
+        assertThat(Warnings.only(result, WarningKind.ALREADY_MEMBER))
+                .contains("`us_2`")
+                .doesNotContain("`us_1`");
     }
 
     @Test
@@ -296,7 +302,7 @@ class ReadmitTest {
 
         assertThat(LostSite.ids(plan)).contains("move-APP-foo").noneMatch(id -> id.matches("(start|stop|restart)-.*"));
         assertThat(plan.pointOfNoReturn()).isNull();
-        assertThat(plan.strategy().reason()).contains("current members already", "none is stopped or emptied");
+        GOLDEN.assertMatches("strategy for current members", plan.strategy().reason());
     }
 
     @Test
@@ -316,14 +322,14 @@ class ReadmitTest {
     @Test
     void noFollowerRestartsIfThatCostsQuorum() {
         assertThat(LostSite.refused(withoutARestart("2.10.27")))
-                .anyMatch(r ->
-                        r.reason() == Reason.SURVIVORS_MISSING && r.problem().contains("needed for the majority"));
+                .extracting(Refusal::reason)
+                .contains(Reason.NO_FOLLOWER_CAN_RESTART);
 
         Plan patient = LostSite.planned(withoutARestart("2.15.1"));
         assertThat(LostSite.ids(patient))
                 .contains("start-us_1", "start-us_2", "start-us_3")
                 .noneMatch(s -> s.startsWith("restart-"));
-        assertThat(patient.strategy().reason()).contains("five minutes after its removal");
+        GOLDEN.assertMatches("strategy without a restart", patient.strategy().reason());
     }
 
     /** A stream of two replicas stops for some seconds, whichever of its servers is restarted. */
@@ -337,11 +343,11 @@ class ReadmitTest {
         other.placement = List.of("dc:2");
         world.with("bar", other);
 
-        Plan plan =
-                LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2", "us_3"), null));
+        PlanResult result = LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2", "us_3"), null);
+        Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("restart-emea_2");
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("`foo` has no majority elsewhere"));
+        assertThat(Warnings.only(result, WarningKind.STREAM_INTERRUPTED)).contains("`foo`");
         proved(plan, world);
     }
 

@@ -39,26 +39,38 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** For every small cluster and every set of removed servers, the readmission is verified or correctly refused. */
 class SmallReadmitsTest {
-    private static final int MOST = 6;
+    private static final int MAX_SAMPLED_SERVERS = 5;
+    private static final int MAX_SERVERS = 6;
 
     private final TreeMap<String, String> broken = new TreeMap<>();
     private final TreeMap<String, Integer> outcomes = new TreeMap<>();
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
+    void everySmallClusterReadmitsServersOrRefusesCorrectly(String version) {
+        checkClusters(version, 2, MAX_SAMPLED_SERVERS);
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
+    void everyLargerClusterReadmitsServersOrRefusesCorrectly(String version) {
+        checkClusters(version, MAX_SAMPLED_SERVERS + 1, MAX_SERVERS);
+    }
+
     @Tag("exhaustive")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.14.0", "2.14.5"})
-    void everySmallClusterReadmitsServersOrRefusesCorrectlyOnOtherVersions(String version) {
-        everySmallClusterReadmitsServersOrRefusesCorrectly(version);
+    void everyClusterReadmitsServersOrRefusesCorrectlyOnOtherVersions(String version) {
+        checkClusters(version, 2, MAX_SERVERS);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
-    void everySmallClusterReadmitsServersOrRefusesCorrectly(String text) {
+    private void checkClusters(String text, int minServers, int maxServers) {
         ServerVersion version = ServerVersion.parse(text).orElseThrow();
         for (int a = 1; a <= 3; a++) {
             for (int b = 0; b <= 3; b++) {
                 for (int c = 0; c <= b; c++) {
-                    if (a + b + c > 1 && a + b + c <= MOST) {
+                    if (a + b + c >= minServers && a + b + c <= maxServers) {
                         every(version, a, b, c);
                     }
                 }
@@ -67,7 +79,7 @@ class SmallReadmitsTest {
 
         assertThat(broken).as("%s", outcomes).isEmpty();
         assertThat(outcomes).containsKey("planned");
-        assertThat(outcomes.containsKey("SURVIVORS_MISSING"))
+        assertThat(outcomes.containsKey(Reason.NO_FOLLOWER_CAN_RESTART.name()))
                 .as("a name that is never forgotten needs a restart")
                 .isNotEqualTo(ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(version));
     }
@@ -118,7 +130,9 @@ class SmallReadmitsTest {
             boolean few = seen.servers().size() <= 2
                     || refused.reasons().stream().allMatch(r -> r.reason() == Reason.TOO_FEW_SERVERS)
                     || shared(seen)
-                    || reason == Reason.UNFINISHED;
+                    || reason == Reason.UNFINISHED
+                    || reason == Reason.STREAM_WITHOUT_LEADER
+                    || reason == Reason.HOLDER_STILL_NEEDED;
             if (!few) {
                 broken.putIfAbsent("refused " + reason, out + " " + refused);
             }

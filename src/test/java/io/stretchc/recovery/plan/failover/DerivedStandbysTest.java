@@ -13,8 +13,11 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,13 +47,14 @@ class DerivedStandbysTest {
         World world = running(version).killed("n1", "n2", "n3").leaderless();
         var input = new PlanInput(TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:0", null);
 
-        Plan plan = LostSite.planned(Planner.plan(input.withFailureScope(site), new Scenario.Recover(site)));
+        PlanResult result = Planner.plan(input.withFailureScope(site), new Scenario.Recover(site));
+        Plan plan = LostSite.planned(result);
 
         assertThat(plan.steps().stream()
                         .flatMap(step -> Stream.ofNullable(step.action().startedServer())))
                 .map(String::valueOf)
                 .containsExactly(started.split(" "));
-        assertThat(plan.warnings()).anySatisfy(w -> assertThat(w).contains("does not declare", "at h6:4223"));
+        assertThat(Warnings.only(result, WarningKind.DERIVED_STANDBYS)).contains("h6:4223");
     }
 
     @Test

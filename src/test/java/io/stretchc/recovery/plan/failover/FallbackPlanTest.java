@@ -7,12 +7,15 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -31,22 +34,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests fallbacks, moving home and replacements on a cluster with one unreachable server. */
 class FallbackPlanTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("fallback");
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), false);
     private static final Scenario UNDO = new Scenario.Fallback(List.of(), true);
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.15", "2.15.1"})
     void thirdReplicaComesFromFirstFallback(String version) {
-        Plan plan = UnreachableServerFixtures.fallback(version);
+        PlanResult result =
+                UnreachableServerFixtures.result(UnreachableServerFixtures.world(version, "us_2"), FALLBACK);
+        Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan))
                 .containsExactly("census", "retag-us_3", "remap-APP-foo", "await-APP-foo", "verify");
         assertThat(plan.steps().get(1).action())
                 .isEqualTo(new RetagServer(new ServerName("us_3"), List.of("unique:us_3", "dc:1", "ha:2", "ha:1")));
-        assertThat(plan.steps().get(2).reason())
-                .contains("2 of 3 replicas are alive", "`us_3`, of the fallback `us`, which is lent its tags");
+        GOLDEN.assertMatches(
+                "reason of a replacement with temporary tags",
+                plan.steps().get(2).reason());
         assertThat(plan.pointOfNoReturn()).isNull();
-        assertThat(plan.warnings()).anyMatch(w -> w.contains("`us_3` (`ha:1`)"));
+        assertThat(Warnings.only(result, WarningKind.TEMPORARY_TAGS)).contains("`us_3`", "`ha:1`");
         proven(UnreachableServerFixtures.world(version, "us_2"), plan);
     }
 
@@ -65,12 +72,7 @@ class FallbackPlanTest {
 
         PlanResult result = UnreachableServerFixtures.result(world, topology, FALLBACK);
 
-        assertThat(result)
-                .isInstanceOfSatisfying(
-                        PlanResult.NothingToDo.class,
-                        n -> assertThat(n.why())
-                                .contains("The stream `foo` of `APP` waits: 2 of 3 replicas are alive")
-                                .contains("without fewer sites"));
+        GOLDEN.assertMatches("nothing to do because every fallback costs a site", LostSite.nothingToDo(result));
     }
 
     @Test
@@ -78,9 +80,7 @@ class FallbackPlanTest {
         PlanResult result =
                 UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_1", "us_2"), FALLBACK);
 
-        assertThat(result)
-                .isInstanceOfSatisfying(
-                        PlanResult.NothingToDo.class, n -> assertThat(n.why()).contains("no majority"));
+        GOLDEN.assertMatches("nothing to do because the stream has no quorum", LostSite.nothingToDo(result));
     }
 
     @Test
@@ -133,7 +133,8 @@ class FallbackPlanTest {
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         r -> assertThat(r.reasons()).anySatisfy(one -> {
-                            assertThat(one.problem()).contains("`us_2` answers with its JetStream off");
+                            assertThat(one.reason()).isEqualTo(Refusal.Reason.REMOVED_WHILE_RUNNING);
+                            assertThat(one.problem()).contains("`us_2`");
                             assertThat(one.remedy()).contains("stretchc plan readmit us_2");
                         }));
     }
@@ -155,7 +156,8 @@ class FallbackPlanTest {
         assertThat(LostSite.refused(
                         UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_2"), nosuch)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.problem()).contains("no stream `nosuch` of the account `APP`"));
+                .returns(Refusal.Reason.UNKNOWN_STREAM, Refusal::reason)
+                .satisfies(r -> assertThat(r.problem()).contains("`nosuch`", "`APP`"));
     }
 
     @ParameterizedTest
@@ -183,16 +185,14 @@ class FallbackPlanTest {
         well.placement = List.of("ha:1");
         var world = io.stretchc.cluster.status.World.healthy().with("bar", bar).with("well", well);
 
-        assertThat(LostSite.result(world, LostSite.RICH, new Scenario.Home(), null))
-                .isInstanceOfSatisfying(
-                        PlanResult.NothingToDo.class,
-                        n -> assertThat(n.why())
-                                .contains("Every declared stream", "`nats stream edit bar --tag=ha:")
-                                .doesNotContain("`well`"));
+        String why = LostSite.nothingToDo(LostSite.result(world, LostSite.RICH, new Scenario.Home(), null));
+        assertThat(why).contains("`nats stream edit bar --tag=ha:").doesNotContain("`well`");
+        GOLDEN.assertMatches("nothing to do although a home is unknown", why);
         world.stream("foo").placement = List.of("dc:1");
-        assertThat(LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Home(), null))
-                        .warnings())
-                .anyMatch(w -> w.contains("does not declare `bar`"));
+        assertThat(Warnings.only(
+                        LostSite.result(world, LostSite.RICH, new Scenario.Home(), null),
+                        WarningKind.STREAM_HOME_UNKNOWN))
+                .contains("`bar`");
     }
 
     /**
@@ -207,9 +207,10 @@ class FallbackPlanTest {
                 + ",\"placement\":{\"tags\":[\"dc:2\"]}";
         var world = io.stretchc.cluster.status.World.healthy().with("bar", bar);
 
-        Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Home(), null));
+        PlanResult result = LostSite.result(world, LostSite.RICH, new Scenario.Home(), null);
+        Plan plan = LostSite.planned(result);
 
-        assertThat(plan.warnings()).noneMatch(w -> w.contains("does not declare"));
+        assertThat(Warnings.kinds(result)).doesNotContain(WarningKind.STREAM_HOME_UNKNOWN);
         assertThat(plan.steps())
                 .extracting(Step::action)
                 .filteredOn(MoveStream.class::isInstance)
@@ -230,7 +231,8 @@ class FallbackPlanTest {
         assertThat(LostSite.refused(LostSite.result(
                         world, LostSite.RICH, new Scenario.Replace(new ServerName("us_2"), null), null)))
                 .anySatisfy(r -> {
-                    assertThat(r.problem()).contains("Another server with a replica of `foo` does not answer");
+                    assertThat(r.reason()).isEqualTo(Refusal.Reason.OTHER_PEER_UNREACHABLE);
+                    assertThat(r.problem()).contains("`foo`");
                     assertThat(r.remedy()).contains("plan fallback");
                 });
     }
@@ -242,7 +244,8 @@ class FallbackPlanTest {
 
         assertThat(LostSite.refused(UnreachableServerFixtures.result(away, UNDO)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.problem()).contains("`foo`", "stays"));
+                .returns(Refusal.Reason.NOT_READY_TO_REJOIN, Refusal::reason)
+                .satisfies(r -> assertThat(r.problem()).contains("`foo`"));
     }
 
     @Test
@@ -255,11 +258,7 @@ class FallbackPlanTest {
                 ? UnreachableServerFixtures.result(AfterRecovery.after(away, p.plan()), new Scenario.Home())
                 : result;
 
-        assertThat(again)
-                .isInstanceOfSatisfying(
-                        PlanResult.NothingToDo.class,
-                        n -> assertThat(n.why())
-                                .startsWith("Nothing can come home now. The stream `foo` of `APP` is not at home"));
+        GOLDEN.assertMatches("nothing to do because the home lacks a server", LostSite.nothingToDo(again));
     }
 
     @Test
@@ -319,7 +318,8 @@ class FallbackPlanTest {
 
         assertThat(LostSite.refused(
                         UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_2"), scenario)))
-                .anyMatch(r -> r.problem().contains("`us_1` answers, so it is not gone"));
+                .anyMatch(r -> r.reason() == Refusal.Reason.REPLACED_SERVER_RUNNING
+                        && r.problem().contains("`us_1`"));
     }
 
     @Test
@@ -335,7 +335,8 @@ class FallbackPlanTest {
         assertThat(LostSite.refused(UnreachableServerFixtures.result(
                         UnreachableServerFixtures.world("2.10.27", "us_1", "us_2"),
                         new Scenario.Replace(new ServerName("us_2"), null))))
-                .anyMatch(r -> r.problem().contains("The majority of `foo` does not answer"));
+                .anyMatch(r -> r.reason() == Refusal.Reason.STREAM_WITHOUT_QUORUM
+                        && r.problem().contains("`foo`"));
     }
 
     @Test

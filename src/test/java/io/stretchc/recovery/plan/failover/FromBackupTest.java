@@ -7,15 +7,19 @@ import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.Violation;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -36,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the recovery of streams that have a backup but no surviving replica. */
 final class FromBackupTest {
+    private static final GoldenSections GOLDEN = new GoldenSections("backups");
     private static final Scenario RECOVER = new Scenario.Recover(new SiteName("us"));
     private static final Backup BACKUP = LostSite.BACKUP;
 
@@ -54,10 +59,7 @@ final class FromBackupTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(entry.backup()).isEqualTo(BACKUP);
-        assertThat(entry.reason())
-                .isEqualTo(
-                        "No copy is left. It comes back from the backup of 2026-01-02T03:04:05Z in `monday/APP/usr3`:"
-                                + " 40 messages up to sequence 44; what was acknowledged after that is lost.");
+        GOLDEN.assertMatches("loss of a restored stream", entry.reason());
         Proof proof = prove(version, plan);
         assertThat(proof.violations()).isEmpty();
         var codec = new PlanCodec();
@@ -101,9 +103,12 @@ final class FromBackupTest {
 
     @Test
     void similarRestoresAreShownTogetherWithTheirOwnNumbers() {
-        assertThat(TextPlan.render(new PlanView(both(withUsr4()), "sha256:1", "")))
-                .containsIgnoringWhitespaces("The same for usr4 (the backup of 2026-01-02T03:04:05Z in monday/APP/usr4:"
-                        + " 6 messages up to sequence 7)");
+        Plan plan = both(withUsr4());
+        Plan restores = AlteredPlans.onlySteps(plan, step -> step.action().backup() != null);
+
+        GOLDEN.assertMatches(
+                "two similar restores",
+                TextPlan.render(new PlanView(restores, "sha256:1", "")).strip());
     }
 
     private static ClusterSnapshot withUsr4() {
@@ -148,9 +153,8 @@ final class FromBackupTest {
                 new TreeMap<>(),
                 List.of("The backup in `monday` is cut off."));
 
-        assertThat(LostSite.planned(Planner.plan(input, RECOVER)).warnings())
-                .contains("A backup cannot be used, so what only it contains does not come back: The backup in `monday`"
-                        + " is cut off.");
+        assertThat(Warnings.only(Planner.plan(input, RECOVER), WarningKind.BACKUP_UNUSABLE))
+                .contains(input.unusableBackupReasons());
     }
 
     @ParameterizedTest
@@ -165,9 +169,8 @@ final class FromBackupTest {
         assertThat(plan.losses())
                 .filteredOn(l -> l.backup() != null)
                 .singleElement()
-                .satisfies(l -> assertThat(l.reason()
-                                .endsWith("On nats-server 2.15.1, `foo` takes all restored messages once more."))
-                        .isEqualTo(isReported));
+                .satisfies(l -> assertThat(l.reason().contains(version)).isEqualTo(isReported))
+                .satisfies(l -> GOLDEN.assertMatches("loss of a restored source on " + version, l.reason()));
     }
 
     /** The backup ends at 44. */
@@ -184,10 +187,10 @@ final class FromBackupTest {
         assertThat(plan.losses())
                 .filteredOn(l -> l.backup() != null)
                 .singleElement()
-                .satisfies(l -> assertThat(l.reason().endsWith("""
-                         is lost. What was copied from it is still in `r1em`: save that with `stretchc backup`. `r1em` copies \
-                        nothing more until this stream has passed the last of these messages, and never gets what it stores \
-                        until then. When this plan is done, create another copy beside it: `nats stream copy r1em r1em_2`.""")).isEqualTo(named));
+                .satisfies(l -> assertThat(l.reason().contains("`nats stream copy r1em r1em_2`"))
+                        .isEqualTo(named))
+                .satisfies(l ->
+                        GOLDEN.assertMatches("loss of a restored origin whose mirror ends at " + last, l.reason()));
     }
 
     @Test
@@ -213,9 +216,7 @@ final class FromBackupTest {
                         l.reason(),
                         null)));
 
-        assertThat(prove("2.10.27", AlteredPlans.losses(plan, quiet)).violations())
-                .anyMatch(v ->
-                        v.rule() == SafetyRule.LOSS_REPORT && v.sentence().contains("the loss report does not say so"));
+        assertViolates(SafetyRule.LOSS_REPORT, "the loss report omits the backup", AlteredPlans.losses(plan, quiet));
     }
 
     @Test
@@ -224,18 +225,14 @@ final class FromBackupTest {
         var fewer = new ArrayList<>(plan.losses());
         fewer.removeIf(l -> l.backup() != null);
 
-        assertThat(prove("2.10.27", AlteredPlans.losses(plan, fewer)).violations())
-                .anyMatch(v -> v.rule() == SafetyRule.LOSS_REPORT
-                        && v.sentence().contains("from a backup, but the loss report does not name it"));
+        assertViolates(SafetyRule.LOSS_REPORT, "the loss report omits the stream", AlteredPlans.losses(plan, fewer));
     }
 
     @Test
     void verifierRejectsLossReportWithBackupThatNoStepRestores() {
         Plan plan = LostSite.recoverFromBackup("2.10.27");
 
-        assertThat(prove("2.10.27", AlteredPlans.without(plan, step(plan))).violations())
-                .anyMatch(
-                        v -> v.rule() == SafetyRule.LOSS_REPORT && v.sentence().contains("no step restores it"));
+        assertViolates(SafetyRule.LOSS_REPORT, "no step restores the backup", AlteredPlans.without(plan, step(plan)));
     }
 
     @Test
@@ -244,8 +241,17 @@ final class FromBackupTest {
         var foo = new RestoreStream(new StreamId("APP", "foo"), 3, List.of("dc:2"), BACKUP);
         Plan wrong = AlteredPlans.steps(plan, s -> s.action().backup() != null ? AlteredPlans.action(s, foo) : s);
 
-        assertThat(prove("2.10.27", wrong).violations())
-                .anyMatch(v -> v.rule() == SafetyRule.WORKS && v.sentence().contains("a backup must not replace it"));
+        assertViolates(SafetyRule.WORKS, "a backup replaces a surviving replica", wrong);
+    }
+
+    private static void assertViolates(SafetyRule rule, String fault, Plan plan) {
+        List<String> sentences = prove("2.10.27", plan).violations().stream()
+                .filter(violation -> violation.rule() == rule)
+                .map(Violation::sentence)
+                .toList();
+
+        assertThat(sentences).isNotEmpty();
+        GOLDEN.assertMatches("violation if " + fault, String.join("\n", sentences));
     }
 
     private static Proof prove(String version, Plan plan) {

@@ -35,12 +35,8 @@ class MoveCapacityTest {
 
         assertThat(refused).hasSize(2).first().satisfies(r -> {
             assertThat(r.reason()).isEqualTo(Reason.INSUFFICIENT_STORAGE);
-            assertThat(r.problem())
-                    .contains(
-                            "`foo` of `APP`",
-                            "`emea_2`, `emea_3` have no room",
-                            "125829170 bytes would be needed in all, 20971570 more");
-            assertThat(r.remedy()).contains("`max_file_store` of `emea_2`, `emea_3` to at least 125829170");
+            assertThat(r.problem()).contains("`foo`", "`APP`", "`emea_2`, `emea_3`", "125829170", "20971570");
+            assertThat(r.remedy()).contains("`max_file_store`", "`emea_2`, `emea_3`", "125829170");
         });
     }
 

@@ -36,24 +36,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SmallRecoveriesTest {
     private static final SiteName A = new SiteName("a");
 
+    private static final int MAX_SAMPLED_SERVERS = 6;
+    private static final int MAX_SERVERS = 9;
     private final TreeMap<String, String> broken = new TreeMap<>();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
+    void everySmallClusterGetsSafeRecoveryOrCorrectRefusal(String version) {
+        checkClusters(version, 2, MAX_SAMPLED_SERVERS);
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
+    void everyLargerClusterGetsSafeRecoveryOrCorrectRefusal(String version) {
+        checkClusters(version, MAX_SAMPLED_SERVERS + 1, MAX_SERVERS);
+    }
 
     @Tag("exhaustive")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.14.0", "2.14.5"})
-    void everySmallClusterGetsSafeRecoveryOrCorrectRefusalOnOtherVersions(String version) {
-        everySmallClusterGetsSafeRecoveryOrCorrectRefusal(version);
+    void everyClusterGetsSafeRecoveryOrCorrectRefusalOnOtherVersions(String version) {
+        checkClusters(version, 2, MAX_SERVERS);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
-    void everySmallClusterGetsSafeRecoveryOrCorrectRefusal(String text) {
+    private void checkClusters(String text, int minServers, int maxServers) {
         ServerVersion version = ServerVersion.parse(text).orElseThrow();
         var outcomes = new TreeMap<String, Integer>();
         for (int a = 1; a <= 3; a++) {
             for (int b = 0; b <= 3; b++) {
                 for (int c = 0; c <= b; c++) {
-                    if (a + b + c > 1) {
+                    if (a + b + c >= minServers && a + b + c <= maxServers) {
                         every(version, outcomes, a, b, c);
                     }
                 }
@@ -168,7 +181,7 @@ class SmallRecoveriesTest {
             return held > 0 && held < s.replicas() / 2 + 1;
         });
         return switch (reason) {
-            case SURVIVORS_MISSING -> elsewhere || alive < 2;
+            case SURVIVORS_MISSING, LAST_REPLICA_AT_RISK -> elsewhere || alive < 2;
             case TOO_FEW_SERVERS -> scenario instanceof Scenario.Recover && minority;
             case TECHNIQUE -> scenario instanceof Scenario.Bridge || minority;
             default -> false;

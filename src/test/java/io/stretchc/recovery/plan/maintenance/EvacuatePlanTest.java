@@ -10,6 +10,8 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
@@ -29,19 +31,17 @@ class EvacuatePlanTest {
     /** Up to 2.9, a stream has no metadata, so no later plan knows where it was. */
     @Test
     void undeclaredStreamGetsManualFailbackAdvice() {
-        assertThat(LostSite.planned(evacuate("2.12.15", "us_1", "us_2", "us_3")).warnings())
-                .noneMatch(w -> w.contains("does not declare"));
-        assertThat(LostSite.planned(evacuate("2.9.25", "us_1", "us_2", "us_3")).warnings())
-                .anyMatch(w -> w.contains("leaves `usr3` where this plan moves it")
-                        && w.contains("`nats stream edit usr3 --tag=dc:1`"));
+        assertThat(Warnings.kinds(evacuate("2.12.15", "us_1", "us_2", "us_3")))
+                .doesNotContain(WarningKind.MANUAL_FAILBACK_NEEDED);
+        assertThat(Warnings.only(evacuate("2.9.25", "us_1", "us_2", "us_3"), WarningKind.MANUAL_FAILBACK_NEEDED))
+                .contains("`nats stream edit usr3 --tag=dc:1`");
     }
 
     /** The failback before this evacuation removed the arbiter. */
     @Test
     void recentlyRemovedArbiterIsAwaited() {
-        assertThat(LostSite.planned(evacuate("2.12.15", "us_1", "us_2", "us_3")).warnings())
-                .anyMatch(w -> w.contains("If `emea_4` was removed shortly before")
-                        && w.contains("refuses its name for five minutes"));
+        assertThat(Warnings.only(evacuate("2.12.15", "us_1", "us_2", "us_3"), WarningKind.ADMISSION_MAY_BE_DELAYED))
+                .contains("`emea_4`");
     }
 
     /** When the other site is lost during the maintenance, its arbiter is lost with it. */
@@ -49,11 +49,11 @@ class EvacuatePlanTest {
     void arbiterWithoutStandInCausesWarning() {
         String standIn = "`- { for: emea_4, ports: { client: PORT, cluster: PORT } }`";
 
-        assertThat(LostSite.planned(evacuate("2.14.10", "us_1", "us_2", "us_3")).warnings())
-                .anyMatch(w -> w.contains("If the site `emea` is lost during the maintenance") && w.contains(standIn));
+        assertThat(Warnings.only(evacuate("2.14.10", "us_1", "us_2", "us_3"), WarningKind.ARBITER_WITHOUT_STAND_IN))
+                .contains("`emea`", standIn);
         for (String other : List.of("2.10.27", "2.15.3")) {
-            assertThat(LostSite.planned(evacuate(other, "us_1", "us_2", "us_3")).warnings())
-                    .noneMatch(w -> w.contains(standIn));
+            assertThat(Warnings.kinds(evacuate(other, "us_1", "us_2", "us_3")))
+                    .doesNotContain(WarningKind.ARBITER_WITHOUT_STAND_IN);
         }
     }
 
@@ -64,7 +64,7 @@ class EvacuatePlanTest {
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons()).first().satisfies(r -> {
                             assertThat(r.reason()).isEqualTo(Reason.TOO_FEW_SERVERS);
-                            assertThat(r.problem()).contains("2 of 6 members", "3 arbiters");
+                            assertThat(r.problem()).containsSubsequence(" 2 ", " 6 ", " 3 ");
                         }));
     }
 

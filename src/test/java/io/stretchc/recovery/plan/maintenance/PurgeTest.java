@@ -138,11 +138,8 @@ class PurgeTest {
     @Test
     void purgeIsRefusedWhileDeadPeerCouldBeChosenAgain() {
         assertThat(LostSite.refused(plan(five("2.15.1").offline("us_8"))))
-                .singleElement()
-                .satisfies(r -> {
-                    assertThat(r.reason()).isEqualTo(Reason.NOT_READY_TO_REJOIN);
-                    assertThat(r.remedy()).contains("four minutes");
-                });
+                .extracting(Refusal::reason)
+                .containsExactly(Reason.DEAD_PEER_COUNTS_AS_ALIVE);
     }
 
     @Test

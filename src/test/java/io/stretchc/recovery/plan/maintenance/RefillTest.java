@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
@@ -44,14 +45,11 @@ class RefillTest {
     void serverWithOnlyReplicaOfAnotherStreamIsNotEmptied() {
         World world = UnreachableServerFixtures.blankLed(VERSION).with("other", new World.Stream("us_1"));
 
-        assertThat(UnreachableServerFixtures.planned(world, new Scenario.Refill()))
-                .isInstanceOfSatisfying(
-                        PlanResult.Refused.class,
-                        r -> assertThat(r.reasons())
-                                .singleElement()
-                                .satisfies(f -> assertThat(f.problem())
-                                        .isEqualTo("`us_1`, `us_2` must come back empty, and no other server has all"
-                                                + " messages of `APP/other`.")));
+        PlanResult result = UnreachableServerFixtures.planned(world, new Scenario.Refill());
+
+        assertThat(LostSite.refusedFor(Reason.LAST_REPLICA_AT_RISK, result).problem())
+                .contains("`us_1`, `us_2`", "`APP/other`")
+                .doesNotContain("APP/foo");
     }
 
     @Test

@@ -16,6 +16,8 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;
@@ -31,47 +33,48 @@ class UpgradePlanTest {
         assertThat(refusals(UnreachableServerFixtures.world("2.15.3"), "2.14.10"))
                 .singleElement()
                 .satisfies(r -> {
-                    assertThat(r.reason()).isEqualTo(Reason.VERSIONS);
-                    assertThat(r.problem()).contains("2.15.3, which is newer than 2.14.10");
+                    assertThat(r.reason()).isEqualTo(Reason.DOWNGRADE);
+                    assertThat(r.problem()).contains("2.15.3", "2.14.10");
                 });
     }
 
     @Test
     void upgradeToNonexistentVersionIsRefused() {
-        assertThat(refusals(UnreachableServerFixtures.world("2.12.15"), "2.13.1"))
-                .extracting(Refusal::problem)
-                .containsExactly("There is no nats-server 2.13.1.");
+        assertThat(LostSite.refusedFor(
+                                Reason.NO_SUCH_VERSION, upgrade(UnreachableServerFixtures.world("2.12.15"), "2.13.1"))
+                        .problem())
+                .contains("2.13.1");
     }
 
     @Test
     void unknownTargetVersionCausesWarning() {
-        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.15.3"), "2.99.0"))
-                        .warnings())
-                .anySatisfy(w -> assertThat(w).contains("installs nats-server 2.99.0, which is unknown"));
-        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.15.1"), "2.15.3"))
-                        .warnings())
-                .noneSatisfy(w -> assertThat(w).contains("unknown to"));
+        assertThat(Warnings.only(
+                        upgrade(UnreachableServerFixtures.world("2.15.3"), "2.99.0"),
+                        WarningKind.UNKNOWN_TARGET_VERSION))
+                .contains("2.99.0");
+        assertThat(Warnings.kinds(upgrade(UnreachableServerFixtures.world("2.15.1"), "2.15.3")))
+                .doesNotContain(WarningKind.UNKNOWN_TARGET_VERSION, WarningKind.UNKNOWN_RUNNING_VERSION);
     }
 
     @Test
     void stricterSubscribePermissionsCauseWarning() {
-        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.15.3"), "2.15.4"))
-                        .warnings())
-                .anySatisfy(w -> assertThat(w).contains("refuses a wildcard subscription"));
+        assertThat(Warnings.kinds(upgrade(UnreachableServerFixtures.world("2.15.3"), "2.15.4")))
+                .contains(WarningKind.WILDCARD_SUBSCRIPTIONS_REFUSED);
     }
 
     @Test
     void unknownRunningVersionCausesWarning() {
-        assertThat(LostSite.planned(upgrade(UnreachableServerFixtures.world("2.14.99"), "2.15.3"))
-                        .warnings())
-                .anySatisfy(w -> assertThat(w).contains("Servers run nats-server 2.14.99, which is unknown"));
+        assertThat(Warnings.only(
+                        upgrade(UnreachableServerFixtures.world("2.14.99"), "2.15.3"),
+                        WarningKind.UNKNOWN_RUNNING_VERSION))
+                .contains("2.14.99");
     }
 
     @Test
     void upgradeIsRefusedWhileServerIsUnreachable() {
         assertThat(refusals(UnreachableServerFixtures.world("2.12.15", "us_2"), "2.14.10"))
                 .extracting(Refusal::reason)
-                .containsExactly(Reason.SURVIVORS_MISSING, Reason.UNFINISHED);
+                .containsExactly(Reason.SURVIVORS_MISSING, Reason.STREAM_NOT_SETTLED);
     }
 
     @Test
@@ -92,12 +95,12 @@ class UpgradePlanTest {
                 "sha256:0",
                 null);
 
-        assertThat(LostSite.planned(Planner.plan(input, new Scenario.Upgrade(version("2.15.3"), false)))
-                        .warnings())
-                .anySatisfy(w -> assertThat(w).contains("`foo` has 1000 consumers or more"));
-        assertThat(LostSite.planned(Planner.plan(input, new Scenario.Upgrade(version("2.14.10"), false)))
-                        .warnings())
-                .noneSatisfy(w -> assertThat(w).contains("consumers or more"));
+        assertThat(Warnings.only(
+                        Planner.plan(input, new Scenario.Upgrade(version("2.15.3"), false)),
+                        WarningKind.CONSUMER_LIMIT_REACHED))
+                .contains("`foo`", "1000");
+        assertThat(Warnings.kinds(Planner.plan(input, new Scenario.Upgrade(version("2.14.10"), false))))
+                .doesNotContain(WarningKind.CONSUMER_LIMIT_REACHED);
     }
 
     /** The feature flag protects the older servers, so no intermediate version is needed. */

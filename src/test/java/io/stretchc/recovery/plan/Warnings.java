@@ -1,0 +1,35 @@
+package io.stretchc.recovery.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+
+/** Reads the typed warnings of a result, which must be a plan that stores exactly their texts. */
+public final class Warnings {
+    private Warnings() {}
+
+    public static List<WarningKind> kinds(PlanResult result) {
+        return all(result).stream().map(PlanWarning::kind).toList();
+    }
+
+    /** Returns the text of the only warning of a kind, and fails if there are none or several. */
+    public static String only(PlanResult result, WarningKind kind) {
+        List<String> texts = texts(result, kind);
+        assertThat(texts).as("%s among %s", kind, kinds(result)).hasSize(1);
+        return texts.get(0);
+    }
+
+    public static List<String> texts(PlanResult result, WarningKind kind) {
+        return all(result).stream()
+                .filter(warning -> warning.kind() == kind)
+                .map(PlanWarning::text)
+                .toList();
+    }
+
+    private static List<PlanWarning> all(PlanResult result) {
+        Plan plan = LostSite.planned(result);
+        List<PlanWarning> warnings = ((PlanResult.Planned) result).warnings();
+        assertThat(warnings).extracting(PlanWarning::text).isEqualTo(plan.warnings());
+        return warnings;
+    }
+}
