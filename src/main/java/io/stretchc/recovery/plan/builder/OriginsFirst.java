@@ -15,8 +15,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -32,7 +32,7 @@ final class OriginsFirst {
     private final PlanBuilder builder;
 
     /** For each origin, the replicated streams that copy from it and get another leader during the plan. */
-    private final Map<StreamId, SortedSet<StreamId>> copiesByOrigin = new HashMap<>();
+    private final Map<StreamId, NavigableSet<StreamId>> copiesByOrigin = new HashMap<>();
 
     OriginsFirst(PlanningContext context, PlanBuilder builder) {
         this.context = context;
@@ -43,7 +43,7 @@ final class OriginsFirst {
     void reorderLeaderMoves() {
         indexCopiesWithNewLeader();
         Map<StreamId, Step> leaderMoves = findFinalLeaderMoves();
-        SortedSet<StreamId> pending = findAffectedStreams(leaderMoves.keySet());
+        NavigableSet<StreamId> pending = findAffectedStreams(leaderMoves.keySet());
         if (pending.isEmpty()) {
             return;
         }
@@ -108,7 +108,7 @@ final class OriginsFirst {
     }
 
     /** Returns the origins whose leaders move, and the streams that copy from them, directly or through others. */
-    private SortedSet<StreamId> findAffectedStreams(Set<StreamId> withLeaderMove) {
+    private NavigableSet<StreamId> findAffectedStreams(Set<StreamId> withLeaderMove) {
         var affected = new TreeSet<StreamId>();
         withLeaderMove.stream().filter(copiesByOrigin::containsKey).forEach(origin -> addWithCopies(origin, affected));
         return affected;
@@ -121,7 +121,7 @@ final class OriginsFirst {
     }
 
     /** Returns the pending streams that copy from no other pending one. In a cycle, the first by name begins. */
-    private List<StreamId> findNextOrigins(SortedSet<StreamId> pending) {
+    private List<StreamId> findNextOrigins(NavigableSet<StreamId> pending) {
         var origins = new TreeSet<>(pending);
         pending.forEach(stream -> copiesOf(stream).forEach(origins::remove));
         return origins.isEmpty() ? List.of(pending.first()) : List.copyOf(origins);
