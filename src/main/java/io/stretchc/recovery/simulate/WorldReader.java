@@ -196,9 +196,11 @@ final class WorldReader {
      * Arbiters and stand-ins never host a stream.
      */
     private SortedMap<ServerName, StreamGroup.Replica> guessPeers(List<String> tags, int replicas) {
+        // An unreachable arbiter is known only by its name, so its node has the role of a server.
+        var arbiters = ServerModel.names(topology.backbone().standbys(Role.ARBITER));
         var peers = new TreeMap<ServerName, StreamGroup.Replica>();
         unreachablePeers.stream()
-                .filter(node -> !node.role().votesOnly())
+                .filter(node -> !node.role().votesOnly() && !arbiters.contains(node.name()))
                 .sorted(Comparator.comparing(n -> !n.tags().containsAll(tags)))
                 .limit(replicas)
                 .forEach(n -> peers.put(n.name(), StreamGroup.Replica.UNKNOWN));

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -62,6 +63,11 @@ public class OddSnapshotsTest {
     @MethodSource("seeds")
     void oddSnapshotGetsSafePlanOrRefusal(long seed) {
         check(seed);
+    }
+
+    @Test
+    void unreachableArbiterIsNotTakenForTheHostOfAnUnreportedStream() {
+        check(8466);
     }
 
     @Tag("exhaustive")
