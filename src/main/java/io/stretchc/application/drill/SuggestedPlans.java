@@ -1,6 +1,7 @@
 package io.stretchc.application.drill;
 
 import io.stretchc.application.drill.DrillShell.CommandResult;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,10 +17,10 @@ import java.util.stream.Stream;
  * @param permanentLoss whether the lost servers are gone for good
  */
 record SuggestedPlans(String topologyPath, boolean permanentLoss) {
-    private static final String PLAN_COMMAND = "stretchc plan ";
 
     /** Matches a {@code plan} command line in backticks or on a line of its own. */
-    private static final Pattern SUGGESTED_PLAN = Pattern.compile("(?:`|^)(" + PLAN_COMMAND + "[^`]+)");
+    private static final Pattern SUGGESTED_PLAN =
+            Pattern.compile("(?:`|^)(" + SuggestedCommands.PLAN_COMMAND + "[^`]+)");
 
     /** Returns the arguments of the plan that a refusal suggests; empty if it suggests none. */
     Optional<List<String>> findIn(CommandResult refusal) {
@@ -45,7 +46,8 @@ record SuggestedPlans(String topologyPath, boolean permanentLoss) {
 
     /** Returns the arguments between {@code stretchc plan} and the topology file. */
     private List<String> planArguments(String command) {
-        return Stream.of(command.substring(PLAN_COMMAND.length()).split(" ", -1))
+        return Stream.of(command.substring(SuggestedCommands.PLAN_COMMAND.length())
+                        .split(" ", -1))
                 .takeWhile(argument -> !argument.equals(topologyPath))
                 .toList();
     }

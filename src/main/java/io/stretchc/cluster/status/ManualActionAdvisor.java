@@ -116,8 +116,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     private void addRemedy(Invariant invariant) {
         Remedy remedy = invariant.suggestedRemedy();
         String text = remedy.render(commandSuffix);
-        // REMOVE: compare NextStep.remedy once refusals set it
-        if (steps.stream().noneMatch(step -> step.text().endsWith(text))) {
+        if (steps.stream().noneMatch(step -> remedy.equals(step.remedy()))) {
             steps.add(NextStep.manual(text, remedy));
         }
     }

@@ -13,6 +13,7 @@ import static io.stretchc.recovery.simulate.SafetyRule.SPLIT;
 import static io.stretchc.recovery.simulate.SafetyRule.UNIQUE;
 import static io.stretchc.recovery.simulate.SafetyRule.WORKS;
 
+import io.stretchc.cluster.status.Remedy;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.Scenario;
@@ -50,20 +51,21 @@ enum StatePrecondition {
     STREAM_HAS_ALL_PEERS(
             Set.of(WORKS, AFTER, END),
             "This stream has fewer peers than replicas.",
-            "Add the missing peers with `stretchc plan fallback`, or lower its number of replicas. Then plan again."),
+            "Add the missing peers with `stretchc plan fallback TOPOLOGY`,"
+                    + " or lower its number of replicas. Then plan again."),
     STREAM_IS_NOT_MOVING(
             Set.of(WORKS, AFTER, END),
             "This stream has more peers than replicas, as it does during a move.",
-            "Plan again when the move has ended: `stretchc status --watch` shows it."),
+            "Plan again when the move has ended: `stretchc status --watch TOPOLOGY` shows it."),
     REACHABLE_PEERS_HAVE_A_REPLICA(
             Set.of(END, HOLDER),
             "A reachable peer of this stream has no replica of it yet.",
-            "Plan again when all its peers are current: `stretchc status --watch` shows it."),
+            "Plan again when all its peers are current: `stretchc status --watch TOPOLOGY` shows it."),
     /** Applies to a refill, which waits only for the streams that had a leader. */
     STREAM_HAS_A_LEADER(
             Set.of(END),
             "This stream has no leader.",
-            "Plan again when it has elected one: `stretchc status --watch` shows it."),
+            "Plan again when it has elected one: `stretchc status --watch TOPOLOGY` shows it."),
     STREAM_PEERS_ARE_META_PEERS(
             Set.of(WORKS, BEFORE, AFTER, RESTART, DATA),
             "A stream still has a peer that the meta group does not count.",
@@ -81,7 +83,7 @@ enum StatePrecondition {
     DECLARED_META_PEERS_ARE_REACHABLE(
             Set.of(WORKS, END),
             "A declared peer of the meta group is unreachable.",
-            "Start it, or declare it lost: `stretchc status` says how. Then plan again."),
+            "Start it, or declare it lost: `stretchc status TOPOLOGY` says how. Then plan again."),
     /** Applies to a refill, which removes no standby server but must end without one. */
     NO_STANDBY_IS_A_META_PEER(
             Set.of(END),
@@ -107,8 +109,8 @@ enum StatePrecondition {
         return problem;
     }
 
-    String remedy() {
-        return remedy;
+    Remedy remedy() {
+        return new Remedy(remedy);
     }
 
     /** Returns the first unmet precondition that explains a violation; empty if the violation is a bug. */
