@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -56,13 +57,19 @@ final class MaintenanceDrillIT {
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("technique").asText()).isEqualTo("none needed");
         assertThat(report.path("rpo").path("lost").asLong(-1)).isZero();
-        assertThat(report.path("applied")).hasSize(plans);
+        List<String> applied = report.path("applied")
+                .valueStream()
+                .map(plan -> plan.path("scenario").asText())
+                .toList();
+        assertThat(applied).hasSizeBetween(plans, plans + 1);
+        // Elections decide whether a last plan has to move leaders back to their preferred site.
+        assertThat(applied.subList(plans, applied.size())).isSubsetOf("home");
     }
 
     @Test
     @EnabledIf("io.stretchc.lab.process.Lab#canFill")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aServerWithAFullDiskKeepsItsStore() throws Exception {
-        assertDrillLosesNothing("disk-full", "2.10.27", 1);
+        assertDrillLosesNothing("disk-full", "2.10.27", 0);
     }
 }
