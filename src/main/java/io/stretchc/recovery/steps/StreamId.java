@@ -29,7 +29,7 @@ public record StreamId(
 
     /** Returns the words for the stream in the title of an action. */
     String title() {
-        return "the stream " + name + " of " + account;
+        return "stream " + path();
     }
 
     /** Returns the state of the stream, or empty if the snapshot lacks it. */
@@ -44,6 +44,6 @@ public record StreamId(
 
     @Override
     public String toString() {
-        return "stream " + name + " of account " + account;
+        return path();
     }
 }

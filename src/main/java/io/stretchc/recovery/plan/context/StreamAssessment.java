@@ -86,9 +86,9 @@ public record StreamAssessment(
         return state.name();
     }
 
-    /** Names the stream in a sentence, such as "stream `ORDERS` of `PAYMENTS`". */
+    /** Names the stream in a sentence, such as "stream `PAYMENTS/ORDERS`". */
     public String label() {
-        return "stream " + Messages.quote(name()) + " of " + Messages.quote(account());
+        return "stream " + Messages.quote(id.path());
     }
 
     /** Returns the placement tags of the observed configuration. */
