@@ -107,7 +107,7 @@ public final class Main {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(helpWidth(console))
-                .setParameterExceptionHandler(new UsageErrorHandler())
+                .setParameterExceptionHandler(new UsageErrorHandler(console.messageScreen()))
                 .setExecutionStrategy(new CommandExecutor())
                 .setExecutionExceptionHandler(bugReporter)
                 .registerConverter(Integer.class, new IntegerConverter())

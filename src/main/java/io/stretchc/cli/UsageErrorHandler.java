@@ -4,22 +4,23 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.render.ErrorText;
+import io.stretchc.render.Screen;
 import java.io.PrintWriter;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports an invalid command line: the mistake, a suggestion if there is one, and the synopsis. */
-final class UsageErrorHandler implements CommandLine.IParameterExceptionHandler {
+record UsageErrorHandler(Screen screen) implements CommandLine.IParameterExceptionHandler {
     @Override
     public int handleParseException(ParameterException e, String[] args) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
-        String message = e instanceof UnmatchedArgumentException unmatched
-                ? describeUnmatched(unmatched.getUnmatched().get(0), command)
-                : Messages.sanitizeSentence(String.valueOf(e.getMessage()));
-        err.println("stretchc: " + message);
+        err.println(ErrorText.render(describe(e), screen));
+        err.println();
         boolean lacksSubcommand = !command.getSubcommands().isEmpty()
                 && command.getCommandSpec().positionalParameters().isEmpty()
                 && !(e instanceof UnmatchedArgumentException);
@@ -30,6 +31,17 @@ final class UsageErrorHandler implements CommandLine.IParameterExceptionHandler 
             err.println("`" + command.getCommandSpec().qualifiedName() + " --help` shows all options.");
         }
         return ExitCode.USAGE.number();
+    }
+
+    private static String describe(ParameterException e) {
+        if (e instanceof UnmatchedArgumentException unmatched) {
+            return describeUnmatched(unmatched.getUnmatched().get(0), e.getCommandLine());
+        }
+        String message = String.valueOf(e.getMessage());
+        if (e.getCause() instanceof UsageException) {
+            return message.lines().map(Messages::sanitizeSentence).collect(Collectors.joining("\n"));
+        }
+        return Messages.sanitizeSentence(message); // picocli repeats arguments as they were typed
     }
 
     private static String describeUnmatched(String argument, CommandLine command) {

@@ -3,6 +3,7 @@ package io.stretchc.application.session;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
+import io.stretchc.render.ErrorText;
 import io.stretchc.render.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -115,10 +116,28 @@ public record Console(
         }
     }
 
-    /** Prints an error message, and returns the exit code for the caller to return. */
+    /** Prints an error as {@link #printError} does, and returns the exit code for the caller to return. */
     public ExitCode fail(ExitCode exit, @Nullable String message) {
-        say("stretchc: " + message);
+        printError(String.valueOf(message));
         return exit;
+    }
+
+    /**
+     * Prints an error.
+     *
+     * @param message a short first line without a prefix, optionally followed by an empty line and details
+     */
+    public void printError(String message) {
+        err().println(ErrorText.render(message, messageScreen()));
+    }
+
+    /**
+     * Sets what the command is doing, until the next output.
+     *
+     * @param activity a capitalized phrase without punctuation, such as "Connecting"
+     */
+    public void showActivity(String activity) {
+        waitIndicator.showActivity(activity);
     }
 
     /** Prints a part of the result. */

@@ -4,15 +4,17 @@ import io.stretchc.recovery.run.Clock;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows what a command is waiting for, once the wait gets long. On a terminal, this is a last line that is updated in
- * place and erased before other output. Elsewhere, it is a new line at growing intervals.
+ * Shows what a command is doing or waiting for, once that takes long. On a terminal, this is a last line that is
+ * updated in place and erased before other output. Elsewhere, it is a new line at growing intervals.
  */
 public final class WaitIndicator {
-    /** Begins a progress line that is not written to a terminal. Drills leave such lines out when they compare refusals. */
+    /** Begins the line of a wait that is not written to a terminal. */
     public static final String PROGRESS_PREFIX = "waiting: ";
 
     private static final long TERMINAL_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
@@ -21,12 +23,13 @@ public final class WaitIndicator {
     private static final int DEFAULT_COLUMNS = 80;
     private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
     private static final String CLEAR_LINE = "\r\u001b[K";
+    private static final Pattern ACTIVITY_LINE = Pattern.compile(".+\\.\\.\\. \\(\\d+ s\\)");
 
     private final PrintWriter out;
     private final PrintWriter err;
     private final Terminal terminal;
     private final Clock clock;
-    private @Nullable Supplier<String> subject;
+    private @Nullable LongFunction<String> lineAfterSeconds;
     private long lastOutputNanos;
 
     private long dueNanos;
@@ -41,25 +44,37 @@ public final class WaitIndicator {
         clear();
     }
 
+    /** Returns whether a line of captured messages is one of this indicator. */
+    public static boolean isProgressLine(String line) {
+        String text = line.strip();
+        return text.startsWith(PROGRESS_PREFIX) || ACTIVITY_LINE.matcher(text).matches();
+    }
+
     synchronized void waitFor(Supplier<String> subject) {
-        this.subject = subject;
+        lineAfterSeconds =
+                seconds -> (terminal.err() ? "waiting " + seconds + " s: " : PROGRESS_PREFIX) + subject.get();
+        refresh();
+    }
+
+    synchronized void showActivity(String activity) {
+        lineAfterSeconds = seconds -> activity + "... (" + seconds + " s)";
         refresh();
     }
 
     /** Prints the indicator if it is due. */
     synchronized void refresh() {
         long now = clock.nanos();
-        if (subject == null || isSuspended || now < dueNanos) {
+        if (lineAfterSeconds == null || isSuspended || now < dueNanos) {
             return;
         }
         out.flush();
+        String line = lineAfterSeconds.apply(TimeUnit.NANOSECONDS.toSeconds(now - lastOutputNanos));
         if (terminal.err()) {
-            String line = "waiting " + TimeUnit.NANOSECONDS.toSeconds(now - lastOutputNanos) + " s: " + subject.get();
             int maxWidth = (terminal.columns() == 0 ? DEFAULT_COLUMNS : terminal.columns()) - 1;
             err.print(CLEAR_LINE + (line.length() > maxWidth ? line.substring(0, maxWidth - 1) + "…" : line));
         } else {
             dueNanos = now + Math.min(MAX_PIPE_INTERVAL_NANOS, now - lastOutputNanos);
-            err.println("  " + PROGRESS_PREFIX + subject.get());
+            err.println("  " + line);
         }
         err.flush();
         isVisible = terminal.err();
@@ -72,7 +87,7 @@ public final class WaitIndicator {
             err.flush();
         }
         isVisible = false;
-        subject = null;
+        lineAfterSeconds = null;
         lastOutputNanos = clock.nanos();
         dueNanos = lastOutputNanos + (terminal.err() ? TERMINAL_DELAY_NANOS : PIPE_DELAY_NANOS);
     }

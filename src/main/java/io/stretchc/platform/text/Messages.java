@@ -24,6 +24,7 @@ public final class Messages {
     private static final String SECRET_PLACEHOLDER = "(a secret, not shown)";
     private static final String PLACEHOLDER = "%s";
     private static final Pattern SINGLE_LINE_BREAK = Pattern.compile("(?<!\n)\n(?!\n)");
+    private static final Pattern LINE_BREAKS = Pattern.compile("\\s*\n\\s*");
     private static final Pattern SINGULAR_OR_PLURAL = Pattern.compile("\\[([^|\\]]*)\\|([^|\\]]*)]");
 
     private Messages() {}
@@ -52,9 +53,26 @@ public final class Messages {
         return redactAndLimit(value, MAX_VALUE_LENGTH, c -> isControlCharacter(c) || c == '`');
     }
 
-    /** Sanitizes a sentence that may contain untrusted values. It may be longer than a value, and keeps backticks. */
+    /**
+     * Sanitizes a sentence that may contain untrusted values. It may be longer than a value, and keeps backticks. An
+     * error message with details is {@linkplain #toOneLine joined}.
+     */
     public static String sanitizeSentence(String text) {
-        return redactAndLimit(text, MAX_SENTENCE_LENGTH, Messages::isControlCharacter);
+        String line = text.contains("\n\n") ? toOneLine(text) : text;
+        return redactAndLimit(line, MAX_SENTENCE_LENGTH, Messages::isControlCharacter);
+    }
+
+    /** Turns an error message into sentences on one line, for use in another message, a table or JSON. */
+    public static String toOneLine(String message) {
+        String[] parts = LINE_BREAKS.split(message.strip(), -1);
+        String summary = parts[0];
+        if (summary.isEmpty()) {
+            return "";
+        }
+        boolean startsWithProgram = summary.startsWith("nats") || summary.startsWith("stretchc");
+        String start = startsWithProgram ? summary : Character.toUpperCase(summary.charAt(0)) + summary.substring(1);
+        parts[0] = ".:?".indexOf(summary.charAt(summary.length() - 1)) < 0 ? start + "." : start;
+        return String.join(" ", parts);
     }
 
     /** Escapes control characters, and cuts the result to {@code maxLength} code points. Secrets are not redacted. */
