@@ -27,18 +27,18 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "plan",
         description = {
-            "Make the plan that leads from a live cluster, or a snapshot of one, to what the topology" + " declares.",
-            "It asks only what no look can show: whether servers that do not answer are gone for good."
-                    + " Changes nothing: the plan is a file that `show` displays, people approve and `apply`"
-                    + " carries out."
+            "Create a plan that brings the cluster to the state that the topology declares.",
+            "Makes no changes: review the plan, then run `apply`. If servers are unreachable, say whether they are"
+                    + " permanently lost (--lost) or will return (--unavailable)."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
-            "  stretchc plan topologies/stretch.yaml -o plan.yaml",
-            "  stretchc plan --lost us topologies/stretch.yaml -o plan.yaml",
-            "  stretchc plan --stop us topologies/stretch.yaml -o plan.yaml"
+            "  stretchc plan prod.yaml -o plan.yaml                       # deploy changes",
+            "  stretchc plan prod.yaml --lost us -o plan.yaml             # fail over",
+            "  stretchc plan prod.yaml --drain us_1 -o plan.yaml          # maintenance",
+            "  stretchc plan prod.yaml --upgrade-to 2.15.3 -o plan.yaml   # rolling upgrade"
         },
-        customSynopsis = {"stretchc plan [OPTION...] [TOPOLOGY]", "       stretchc plan SCENARIO [OPTION...] TOPOLOGY"},
+        customSynopsis = "stretchc plan [OPTION...] [TOPOLOGY]",
         subcommands = {
             PlanRecoverCommand.class,
             PlanBridgeCommand.class,
@@ -57,20 +57,52 @@ import picocli.CommandLine.Spec;
         })
 final class PlanCommand extends AbstractCommand {
     // The descriptions of options that some of the scenarios have, too.
-    static final String TARGET_HELP = "Change only this server, site or stream (ACCOUNT/STREAM), and streams that must"
-            + " leave a changed server. May be repeated.";
-    static final String FROM_HELP = "The topology that the servers run now: a file, or git:REV:path. Or their own"
-            + " configurations: a file or a directory. With it, fewer servers restart, and `lifecycle` can stop those"
-            + " that leave.";
+    static final String TARGET_HELP = "Limit the plan to this server, site or stream (ACCOUNT/STREAM), and to streams"
+            + " that must move off a changed server. Repeatable.";
+    static final String FROM_HELP = "What the servers run now: a topology file, git:REV:path, or a file or directory"
+            + " of server configurations. Avoids needless restarts, and lets `lifecycle` stop removed servers.";
     static final String BACKUPS_HELP =
-            "Directory of backups; a stream with no copy left is restored from its newest complete backup.";
-    static final String TECHNIQUE_HELP =
-            "arbiter, new-servers, stand-ins or rescue, instead of the best technique for the version.";
+            "Backup directory. A stream with no surviving replica is restored from its newest complete backup.";
+    static final String TECHNIQUE_HELP = "How to restore the meta quorum: arbiter, new-servers, stand-ins or rescue"
+            + " (default: the best one for the server version).";
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--target", paramLabel = "X", description = TARGET_HELP)
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "TOPOLOGY",
+            hideParamSyntax = true,
+            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the running lab).")
+    private List<String> arguments = List.of();
+
+    @Option(
+            names = "--lost",
+            paramLabel = "NAMES",
+            description = "Declare these sites or servers permanently lost, and fail over. Separate names with commas.")
+    private List<String> lost = List.of();
+
+    @Option(
+            names = "--unavailable",
+            paramLabel = "NAMES",
+            description = "These sites or servers are down, and will return with their data: plan a temporary"
+                    + " failover, or their rejoin.")
+    private List<String> unavailable = List.of();
+
+    @Option(
+            names = "--drain",
+            paramLabel = "NAMES",
+            description = "Drain these sites or servers, so that they can be stopped for maintenance.")
+    private List<String> toDrain = List.of();
+
+    @Option(
+            names = "--upgrade-to",
+            paramLabel = "VERSION",
+            converter = VersionConverter.class,
+            description = "Plan a rolling upgrade to this version of nats-server.")
+    private @Nullable ServerVersion upgradeVersion;
+
+    @Option(names = "--target", paramLabel = "NAME", description = TARGET_HELP)
     private List<String> targets = List.of();
 
     @Option(names = "--from", paramLabel = "OLD", description = FROM_HELP)
@@ -81,7 +113,7 @@ final class PlanCommand extends AbstractCommand {
 
     @Option(
             names = "--technique",
-            paramLabel = "T",
+            paramLabel = "NAME",
             converter = EnumConverter.ForTechnique.class,
             description = TECHNIQUE_HELP)
     private @Nullable Technique technique;
@@ -89,49 +121,26 @@ final class PlanCommand extends AbstractCommand {
     @Mixin
     private final PlanOptions options = new PlanOptions();
 
-    @Parameters(
-            arity = "0..*",
-            paramLabel = "TOPOLOGY",
-            hideParamSyntax = true,
-            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the lab that runs).")
-    private List<String> arguments = List.of();
+    // The former names of three options. picocli hides only entire options, so these cannot be second names.
 
-    @Option(
-            names = "--lost",
-            paramLabel = "X[,X...]",
-            hideParamSyntax = true,
-            description = "Sites and servers that are gone for good: go on without them.")
-    private List<String> lost = List.of();
+    @Option(names = "--away", paramLabel = "NAMES", hidden = true)
+    private List<String> away = List.of();
 
-    @Option(
-            names = "--away",
-            paramLabel = "X[,X...]",
-            hideParamSyntax = true,
-            description = "Sites and servers that will come back with their disks: wait for them.")
-    private List<String> unavailable = List.of();
-
-    @Option(
-            names = "--stop",
-            paramLabel = "X[,X...]",
-            hideParamSyntax = true,
-            description = "Sites and servers that are to be stopped for a while: relieve them first.")
+    @Option(names = "--stop", paramLabel = "NAMES", hidden = true)
     private List<String> toStop = List.of();
 
-    @Option(
-            names = "--release",
-            paramLabel = "V",
-            converter = VersionConverter.class,
-            description = "Upgrade all servers to this release of nats-server, one at a time.")
-    private @Nullable ServerVersion upgradeVersion;
+    @Option(names = "--release", paramLabel = "VERSION", converter = VersionConverter.class, hidden = true)
+    private @Nullable ServerVersion release;
 
     @Override
     ExitCode run(Console console) throws CredentialsException {
+        mergeFormerOptions();
         checkUsage();
         String topologyArgument = arguments.isEmpty() ? null : arguments.get(0);
         PlanCreator making =
                 options.planMaking(console, options.connectionOptions.chooseTopologyFile(console, topologyArgument));
-        if (!toStop.isEmpty()) {
-            return making.createPlan(PlanCreator.drainGoal(toStop));
+        if (!toDrain.isEmpty()) {
+            return making.createPlan(PlanCreator.drainGoal(toDrain));
         }
         if (upgradeVersion != null) {
             return making.createPlan(making.upgradeGoal(upgradeVersion, /* direct= */ false));
@@ -144,18 +153,28 @@ final class PlanCommand extends AbstractCommand {
                 change, new RecommendationPresenter.Answers(lost, unavailable), technique, backupsDirectory);
     }
 
+    private void mergeFormerOptions() {
+        unavailable = Stream.concat(unavailable.stream(), away.stream()).toList();
+        toDrain = Stream.concat(toDrain.stream(), toStop.stream()).toList();
+        if (release != null) {
+            if (upgradeVersion != null) {
+                throw new UsageException("--release is the former name of --upgrade-to. Use only --upgrade-to.");
+            }
+            upgradeVersion = release;
+        }
+    }
+
     private void checkUsage() {
         if (arguments.size() > 1) {
-            String scenario = arguments.get(0);
-            throw new UsageException("There is no scenario " + Messages.quote(scenario) + "."
-                    + NameSuggester.didYouMean(scenario, spec.subcommands().keySet()));
+            String first = arguments.get(0);
+            throw new UsageException("Expected one topology file, but got " + Messages.quoteAll(arguments) + "."
+                    + NameSuggester.didYouMean(first, spec.subcommands().keySet()));
         }
-        long listsGiven = Stream.of(lost, unavailable, toStop, targets)
+        long listsGiven = Stream.of(lost, unavailable, toDrain, targets)
                 .filter(values -> !values.isEmpty())
                 .count();
         if (listsGiven > 1 || (listsGiven == 1 && upgradeVersion != null)) {
-            throw new UsageException(
-                    "Give one of --lost, --away, --stop, --release and --target; a plan does one of them.");
+            throw new UsageException("Use only one of --lost, --unavailable, --drain, --upgrade-to and --target.");
         }
     }
 }

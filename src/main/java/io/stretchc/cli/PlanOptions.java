@@ -11,21 +11,22 @@ import picocli.CommandLine.Option;
 final class PlanOptions {
 
     @Option(
-            names = "--snapshot",
-            paramLabel = "FILE",
-            description = "Plan from a snapshot of `observe` instead of a live cluster.")
-    @Nullable
-    String snapshotFile;
-
-    @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "File for the plan (default: standard output).")
+            description =
+                    "Save the plan to this file. Without it, a terminal gets only the summary, and a pipe gets the plan.")
     @Nullable
     String outputFile;
 
-    @Option(names = "--detailed-exitcode", description = "End with 3 if there is something to do.")
+    @Option(names = "--detailed-exitcode", description = "Exit with code 3 if the plan has changes.")
     boolean detailedExitCode;
+
+    @Option(
+            names = "--snapshot",
+            paramLabel = "FILE",
+            description = "Plan from a snapshot saved by `observe`, instead of the live cluster.")
+    @Nullable
+    String snapshotFile;
 
     @Mixin
     final ConnectionOptions connectionOptions = new ConnectionOptions();

@@ -21,26 +21,42 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         description = {
-            "Show a plan: as text, Markdown, JSON or HTML, or as a runbook for a shell.",
-            "Never connects to a cluster. Refuses a plan that was edited by hand."
+            "Show a saved plan: its changes, the data at risk and its steps.",
+            "Does not connect to the cluster. Rejects a plan file that was edited."
         },
         footerHeading = AbstractCommand.EXAMPLES,
-        footer = {"  stretchc show plan.yaml --summary", "  stretchc show plan.yaml --format markdown > plan.md"})
+        footer = {
+            "  stretchc show plan.yaml",
+            "  stretchc show plan.yaml --details",
+            "  stretchc show plan.yaml --format markdown > plan.md"
+        })
 final class ShowCommand extends AbstractCommand {
 
     @Parameters(index = "0", paramLabel = "PLAN", description = "Plan file; - for standard input.")
     private String planFile;
 
-    @Option(names = "--format", paramLabel = "F", description = "text, markdown, json, html or shell.")
+    @Option(names = "--steps", description = "Also list the steps, one per line (text only).")
+    private boolean steps;
+
+    @Option(
+            names = "--details",
+            description = "Also show the reason, checks and commands of each step, and shorten no table (text only).")
+    private boolean details;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "text (default), markdown, json, html, or shell for a runbook script.")
     private Format format = Format.text;
 
     @Option(
             names = "--journal",
             paramLabel = "FILE",
-            description = "Also show how far a run of `apply` has come, from its journal; in text, markdown and html.")
+            description = "Show the progress of each step from this journal of `apply` (text, markdown and html).")
     private @Nullable String journalFile;
 
-    @Option(names = "--summary", description = "Show one line for each step; in text.")
+    /** Lists the steps with similar ones grouped. It dates from when the default was to show all details. */
+    @Option(names = "--summary", hidden = true)
     private boolean summary;
 
     /** The constants are spelled as the user types them. */
@@ -55,10 +71,10 @@ final class ShowCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) {
         if (journalFile != null && (format == Format.json || format == Format.shell)) {
-            throw new UsageException("`--journal` can be used only with the formats text, markdown and html.");
+            throw new UsageException("--journal requires the format text, markdown or html.");
         }
-        if (summary && format != Format.text) {
-            throw new UsageException("`--summary` can be used only with the format text.");
+        if ((steps || details || summary) && format != Format.text) {
+            throw new UsageException("--steps, --details and --summary require the format text.");
         }
         PlanCodec.Reading.Good reading = PlanFile.read(planFile, console);
         PlanView view = new PlanView(reading.plan(), reading.id(), planFile.equals("-") ? "plan.yaml" : planFile);
@@ -70,8 +86,21 @@ final class ShowCommand extends AbstractCommand {
                     .map(view::from)
                     .orElse(view);
         }
-        console.print(summary ? TextPlan.summary(view, console.screen()) : render(view, format, console.screen()));
+        console.print(
+                format == Format.text
+                        ? TextPlan.render(view, console.screen(), stepDetail())
+                        : render(view, format, console.screen()));
         return ExitCode.OK;
+    }
+
+    private TextPlan.StepDetail stepDetail() {
+        if (details) {
+            return TextPlan.StepDetail.FULL;
+        }
+        if (summary) {
+            return TextPlan.StepDetail.GROUPS;
+        }
+        return steps || journalFile != null ? TextPlan.StepDetail.TITLES : TextPlan.StepDetail.COUNT;
     }
 
     static String render(PlanView view, Format format, Screen screen) {

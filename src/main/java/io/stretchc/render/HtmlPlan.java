@@ -6,21 +6,26 @@ import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.ServerOutcomes.ServerOutcome;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * Renders a plan as a self-contained HTML page for screens and for print: the command and its duration, the loss
- * report, the steps, and a diagram of the servers.
+ * Renders a plan as a self-contained HTML page for screens and for print: the summary, the changes, the data at risk,
+ * the warnings, the steps, the apply command, and a diagram of the servers.
  */
 public final class HtmlPlan {
     private HtmlPlan() {}
 
     private record Variables(
             @JsonUnwrapped PlanPage.Variables<List<Fragment>> page,
-            @JsonProperty("command") String command,
-            @JsonProperty("time") List<Fragment> time,
-            @JsonProperty("sites") List<SiteDiagrams.SiteBox> sites,
-            @JsonProperty("id") String id) {}
+            @JsonProperty("changes") List<ChangeVariables> changes,
+            @JsonProperty("sites") List<SiteDiagrams.SiteBox> sites) {}
+
+    private record ChangeVariables(
+            @JsonProperty("symbol") String symbol,
+            @JsonProperty("colour") String colour,
+            @JsonProperty("subject") String subject,
+            @JsonProperty("details") List<String> details) {}
 
     /** A part of a sentence that is either code or prose. */
     private record Fragment(
@@ -29,17 +34,22 @@ public final class HtmlPlan {
 
     /** Renders the plan with the template {@code plan.html.j2}. */
     public static String render(PlanView view, HtmlTemplate template) {
-        var page =
-                new PlanPage<>(view, PlanPage.Source.OBSERVATION, Messages::escapeControls, HtmlPlan::splitAtBackticks);
+        var page = new PlanPage<>(view, Messages::escapeControls, HtmlPlan::splitAtBackticks);
         List<ServerOutcome> servers = ServerOutcomes.of(view);
         boolean needsDiagram = !servers.stream().allMatch(ServerOutcome::runsThroughout);
         var variables = new Variables(
                 page.buildVariables(),
-                Messages.escapeControls(view.applyCommand()),
-                splitAtBackticks(PlanTimeEstimate.describe(view.plan())),
-                needsDiagram ? SiteDiagrams.layOut(servers) : List.of(),
-                Messages.escapeControls(view.id()));
+                page.listedChanges().stream().map(HtmlPlan::buildChange).toList(),
+                needsDiagram ? SiteDiagrams.layOut(servers) : List.of());
         return template.render(JsonResult.toMap(variables));
+    }
+
+    private static ChangeVariables buildChange(PlanChange change) {
+        return new ChangeVariables(
+                change.kind().symbol(),
+                change.kind().colour().name().toLowerCase(Locale.ROOT),
+                Messages.escapeControls(change.subject()),
+                change.details().stream().map(Messages::escapeControls).toList());
     }
 
     /** Splits a sentence into fragments. Every second part is between backticks, and so is code. */

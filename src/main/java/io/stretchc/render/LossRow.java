@@ -1,114 +1,132 @@
 package io.stretchc.render;
 
-import static io.stretchc.recovery.steps.Trait.WAITS;
-
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.steps.NameLists;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * One row of the loss report of a plan: the outcome for a stream, or for some consumers of a stream. Names are not
- * escaped.
+ * One row of the data at risk: a stream, or some consumers of a stream. All cells but the explanation are derived from
+ * typed fields. Names are not escaped.
  *
- * @param losesData whether messages or consumer positions are at risk
- * @param label how the row is listed when it follows a similar one: its name, and the details that may differ
+ * @param name {@code ACCOUNT/STREAM}, or {@code consumer NAME of ACCOUNT/STREAM}
+ * @param messages the number of messages that survive or are stored now, for display; empty for consumers
+ * @param atRisk what can be lost
+ * @param cause the reason for that, in a few words
+ * @param explanation the planner's sentences, which may include advice
  */
-record LossRow(String name, String account, String outcome, boolean losesData, String explanation, String label) {
+record LossRow(String name, Severity severity, String messages, String atRisk, String cause, String explanation) {
 
-    /** Rows that differ only in what their labels show. Renderers show the first in full, and list the others. */
-    record SimilarRows(LossRow first, List<LossRow> others) {
-        String joinOtherLabels() {
-            return others.stream().map(LossRow::label).collect(Collectors.joining(", "));
-        }
+    /** How much is at stake, the worst first. */
+    enum Severity {
+        /** Everything is lost. */
+        TOTAL_LOSS,
+        /** Some messages or acknowledgements may be lost. */
+        PARTIAL_LOSS,
+        /** Nothing is lost, but fewer failures are tolerated afterwards. */
+        LESS_REDUNDANT,
+        /** Nothing is lost if the unreachable servers rejoin with their data. */
+        UNAVAILABLE,
+        NONE
     }
 
-    /** Returns the loss report of a plan: the streams, the most severe losses first, and then the consumers. */
-    static List<SimilarRows> groupAll(Plan plan) {
-        Stream<LossRow> streams = plan.losses().stream()
-                .sorted(Comparator.comparingInt(LossRow::severityRank))
-                .map(LossRow::ofStream);
-        List<LossRow> rows = Stream.concat(streams, plan.consumers().stream().map(LossRow::ofConsumers))
+    /** Returns one row for each stream: the worst first, and the largest first among equals. */
+    static List<LossRow> ofStreams(Plan plan) {
+        boolean siteRejoins = plan.scenario() instanceof Scenario.Bridge || plan.scenario() instanceof Scenario.Return;
+        return plan.losses().stream()
+                .sorted(Comparator.comparingLong(LossRow::messagesAtStake).reversed())
+                .map(loss -> siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss))
+                .sorted(Comparator.comparing(LossRow::severity))
                 .toList();
-        return Grouping.byKey(rows, row -> List.of(row.account(), row.outcome(), row.explanationWithoutLabelDetails()))
-                .stream()
-                .map(similar -> new SimilarRows(similar.get(0), similar.subList(1, similar.size())))
+    }
+
+    /** Returns one row for the consumers of each stream that share an outcome, the worst first. */
+    static List<LossRow> ofConsumers(Plan plan) {
+        return plan.consumers().stream()
+                .map(LossRow::ofConsumerLoss)
+                .sorted(Comparator.comparing(LossRow::severity))
                 .toList();
     }
 
-    private static int severityRank(LossEntry loss) {
-        if (loss.impact().hasNoSurvivor()) {
-            return 0;
+    boolean losesData() {
+        return severity == Severity.TOTAL_LOSS || severity == Severity.PARTIAL_LOSS;
+    }
+
+    private static long messagesAtStake(LossEntry loss) {
+        if (loss.deleted() != null) {
+            return loss.deleted().messages();
         }
-        return loss.impact().keepsAllMessages() ? 2 : 1;
+        return loss.backup() == null ? loss.messages() : loss.backup().messages();
     }
 
-    private static LossRow ofStream(LossEntry loss) {
-        String details = describeDetails(loss);
-        String label = details.isEmpty() ? loss.stream() : loss.stream() + " (" + details + ")";
-        return new LossRow(
-                loss.stream(),
-                loss.account(),
-                describeOutcome(loss.impact()),
-                !loss.impact().keepsAllMessages(),
-                loss.reason(),
-                label);
+    private static LossRow ofTemporaryOutage(LossEntry loss) {
+        return loss.impact().keepsAllMessages()
+                ? ofPermanentChange(loss)
+                : row(loss, Severity.UNAVAILABLE, "none if the site rejoins", "no quorum until then");
     }
 
-    private static LossRow ofConsumers(ConsumerLoss loss) {
-        String consumers = String.join(", ", loss.consumers());
-        String name = (loss.consumers().size() == 1 ? "consumer " : "consumers ") + consumers + " of " + loss.stream();
-        return new LossRow(
-                name,
-                loss.account(),
-                describeOutcome(loss.outcome()),
-                loss.outcome() == ConsumerLoss.Outcome.LOST,
-                loss.reason(),
-                loss.stream() + " (" + consumers + ")");
-    }
-
-    /** Describes what is deleted from a stream, restored to it, or survives of it, such as {@code emea_1, up to 5}. */
-    private static String describeDetails(LossEntry loss) {
-        LossEntry.Deletion deleted = loss.deleted();
-        if (deleted != null) {
-            return (deleted.upperBound() ? "up to " : "") + Messages.formatCount(deleted.messages(), "message");
+    private static LossRow ofPermanentChange(LossEntry loss) {
+        Backup backup = loss.backup();
+        if (backup != null) {
+            return row(loss, Severity.PARTIAL_LOSS, messagesAfter(backup.lastSequence()), "restored from backup");
         }
+        return switch (loss.impact()) {
+            case NONE_ALIVE, SINGLE_LOST -> row(loss, Severity.TOTAL_LOSS, "all messages", "no replica left");
+            case MINORITY_ALIVE, ONE_COPY_ALIVE ->
+                row(loss, Severity.PARTIAL_LOSS, messagesAfter(loss.lastSequence()), describeSurvivors(loss));
+            case MESSAGES_DELETED ->
+                row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "deleted by new settings");
+            case FEWER_SITES -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "replicas in fewer sites");
+            case FEWER_REPLICAS -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "fewer replicas");
+            case MAJORITY_ALIVE -> row(loss, Severity.NONE, "none", "quorum intact");
+            case SINGLE_ALIVE -> row(loss, Severity.NONE, "none", "its only replica is up");
+        };
+    }
+
+    private static LossRow row(LossEntry loss, Severity severity, String atRisk, String cause) {
+        return new LossRow(loss.id().path(), severity, describeMessages(loss), atRisk, cause, loss.reason());
+    }
+
+    private static String describeMessages(LossEntry loss) {
         if (loss.backup() != null) {
-            return SentenceValues.removeBackticks(loss.backup().describe());
+            return Messages.formatNumber(loss.backup().messages());
         }
-        return loss.survivors().isEmpty() ? "" : NameLists.joinAll(loss.survivors()) + ", up to " + loss.lastSequence();
+        return loss.impact().hasNoSurvivor() ? "unknown" : Messages.formatNumber(loss.messages());
     }
 
-    /** Returns the explanation without message counts, and without the names and numbers that the label shows. */
-    private String explanationWithoutLabelDetails() {
-        return SentenceValues.removeMessageCountsAndValuesOf(label, explanation);
+    private static String messagesAfter(long sequence) {
+        return "messages after sequence " + sequence;
     }
 
-    private static String describeOutcome(LossEntry.Impact outcome) {
-        return switch (outcome) {
-            case MAJORITY_ALIVE -> "majority alive";
-            case MINORITY_ALIVE -> "minority alive";
-            case ONE_COPY_ALIVE -> "one copy alive";
-            case NONE_ALIVE -> "no copy alive";
-            case SINGLE_ALIVE -> "only copy alive";
-            case SINGLE_LOST -> "only copy lost";
-            case FEWER_SITES -> "in fewer sites";
-            case FEWER_REPLICAS -> "with fewer replicas";
-            case MESSAGES_DELETED -> "messages deleted";
+    private static String describeSurvivors(LossEntry loss) {
+        return Messages.formatCount(loss.survivors().size(), "replica") + " left";
+    }
+
+    private static String describeDeletion(LossEntry loss) {
+        LossEntry.Deletion deleted = loss.deleted();
+        if (deleted == null) {
+            return "stored messages";
+        }
+        return (deleted.upperBound() ? "up to " : "") + Messages.formatCount(deleted.messages(), "message");
+    }
+
+    private static LossRow ofConsumerLoss(ConsumerLoss loss) {
+        return switch (loss.outcome()) {
+            case LOST -> row(loss, Severity.TOTAL_LOSS, "position", "reset to the deliver policy");
+            case GOES_BACK -> row(loss, Severity.PARTIAL_LOSS, "acks since the backup", "restored from backup");
+            case KEPT -> row(loss, Severity.PARTIAL_LOSS, "recent acks", "quorum lost");
+            case WAITS -> row(loss, Severity.UNAVAILABLE, "none if its servers rejoin", "no delivery until then");
         };
     }
 
-    private static String describeOutcome(ConsumerLoss.Outcome outcome) {
-        return switch (outcome) {
-            case LOST -> "position lost";
-            case GOES_BACK -> "position goes back";
-            case KEPT -> "position kept";
-            case WAITS -> "waits";
-        };
+    private static LossRow row(ConsumerLoss loss, Severity severity, String atRisk, String cause) {
+        String name = (loss.consumers().size() == 1 ? "consumer " : "consumers ") + String.join(", ", loss.consumers())
+                + " of " + new StreamId(loss.account(), loss.stream()).path();
+        return new LossRow(name, severity, "", atRisk, cause, loss.reason());
     }
 }

@@ -19,11 +19,14 @@ import java.util.stream.Stream;
 final class PlanDescriptions {
     /** Tells the operator what the commands of the steps need. */
     static final String CONTEXTS_NOTE =
-            "The `nats` commands need contexts. `stretchc compile` writes them to `out/<cluster>/contexts`;"
-                    + " copy them from there to `~/.config/nats/context`.";
+            "To run the `nats` commands yourself, copy the contexts that `stretchc compile` writes to"
+                    + " `out/<cluster>/contexts` into `~/.config/nats/context`.";
 
     /** Tells the operator where to find the commands that a page omits. */
-    static final String OMITTED_COMMANDS_NOTE = "`stretchc show --format shell` has the commands of all.";
+    static final String OMITTED_COMMANDS_NOTE = "`stretchc show --format shell` prints the commands of every step.";
+
+    /** Marks the place of the first irreversible step in a list of steps. */
+    static final String POINT_OF_NO_RETURN = "Point of no return: the next step is irreversible";
 
     private PlanDescriptions() {}
 
@@ -33,16 +36,19 @@ final class PlanDescriptions {
                 + plan.strategy().reason();
     }
 
-    /** Says how many steps the plan has, and which one is the point of no return. */
-    static String summarizeSteps(Plan plan) {
-        List<Step> steps = plan.steps();
-        String count = Messages.formatCount(steps.size(), "step");
-        for (int i = 0; i < steps.size(); i++) {
-            if (plan.isPointOfNoReturn(steps.get(i))) {
-                return count + "; from step " + (i + 1) + " on, there is no way back.";
-            }
-        }
-        return count + "; all can be undone.";
+    /** Returns what the plan is for. */
+    static String title(Plan plan) {
+        return plan.isEmpty() ? "No changes" : plan.scenario().title();
+    }
+
+    /** Says how many entries a list omits, and where to find them. */
+    static String describeOmitted(int count, String noun) {
+        return "Not shown: " + Messages.formatCount(count, "more " + noun) + ". `stretchc show --details` lists all.";
+    }
+
+    /** Returns the label of the manual instructions: what the commands of a step show, or else what to do. */
+    static String labelInstructions(Step step) {
+        return step.byHand().commands().isEmpty() ? "manually" : "check";
     }
 
     /** Returns the text that is shown instead of an empty loss report. */
@@ -53,23 +59,23 @@ final class PlanDescriptions {
                 .toList();
         // A change of the topology starts only new servers with an empty store, and those have no data to lose.
         if (!emptiedServers.isEmpty() && !plan.scenario().changesTopology()) {
-            return "The JetStream data on " + Messages.quoteAll(emptiedServers)
-                    + " is deleted. Copy it first if you miss messages.";
+            return "All JetStream data on " + Messages.quoteAll(emptiedServers)
+                    + " is deleted. If messages are missing from the cluster, back up that data first.";
         }
         List<Step> streamChanges = plan.steps().stream()
                 .filter(step -> step.action().stream() != null && !step.action().is(WAITS))
                 .toList();
         if (streamChanges.isEmpty()) {
-            return "Nothing: no stream is affected.";
+            return "None. No stream is affected.";
         }
         if (streamChanges.stream().anyMatch(PlanDescriptions::deletesMessages)) {
             // Plans of older stretchc versions have no loss entry for these messages.
-            return "Messages that the new settings of streams do not keep: nats-server deletes them at once.";
+            return "Messages that exceed the new stream limits are deleted immediately.";
         }
         if (streamChanges.stream().map(Step::action).anyMatch(PlanDescriptions::movesReplicaOrLeader)) {
-            return "Nothing: a stream leaves a server only when others hold all of its messages.";
+            return "None. A replica is removed only after other replicas have all its messages.";
         }
-        return "Nothing: every stream stays on its servers.";
+        return "None. No replica moves.";
     }
 
     /** An edit that deletes messages is irreversible, although its setting can be changed back. */
@@ -96,7 +102,7 @@ final class PlanDescriptions {
     }
 
     static String describeUndo(Step step) {
-        return step.undo() == null ? "cannot be undone" : step.undo();
+        return step.undo() == null ? "not possible" : step.undo();
     }
 
     static String describeTimeout(Step step) {

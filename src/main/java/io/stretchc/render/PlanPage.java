@@ -1,19 +1,18 @@
 package io.stretchc.render;
 
-import static io.stretchc.recovery.steps.Trait.WAITS;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Builds the variables that the templates {@code plan.html.j2} and {@code plan.md.j2} share.
@@ -22,38 +21,42 @@ import java.util.stream.Collectors;
  * @param formatName escapes a text in which nothing is markup
  * @param formatSentence converts a sentence whose names are in backticks
  */
-record PlanPage<S>(PlanView view, Source source, UnaryOperator<String> formatName, Function<String, S> formatSentence) {
-    /** What a plan was made from. */
-    enum Source {
-        /** A snapshot of a cluster. */
-        OBSERVATION,
-        /** The topology alone. Message counts and sequences are then placeholders, and are not shown. */
-        TOPOLOGY
-    }
+record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<String, S> formatSentence) {
+    /** The number of rows of each table, and of changes of each kind. */
+    static final int MAX_ROWS = 50;
 
     record Variables<S>(
-            @JsonProperty("headline") String headline,
-            @JsonProperty("step_summary") String stepSummary,
-            @JsonProperty("contexts_note") String contextsNote,
-            @JsonProperty("omitted_commands_note") S omittedCommandsNote,
+            @JsonProperty("title") String title,
+            @JsonProperty("summary") String summary,
             @JsonProperty("progress") String progress,
-            @JsonProperty("no_loss") String noLoss,
-            @JsonProperty("losses") List<LossVariables<S>> losses,
+            @JsonProperty("change_notes") List<S> changeNotes,
+            @JsonProperty("no_loss") S noLoss,
+            @JsonProperty("streams") LossTable<S> streams,
+            @JsonProperty("consumers") LossTable<S> consumers,
             @JsonProperty("warnings") List<S> warnings,
+            @JsonProperty("step_summary") String stepSummary,
+            @JsonProperty("duration") String duration,
+            @JsonProperty("reason") S reason,
+            @JsonProperty("step_notes") List<S> stepNotes,
+            @JsonProperty("point_of_no_return") String pointOfNoReturn,
             @JsonProperty("groups") List<GroupVariables<S>> groups,
+            @JsonProperty("omitted_commands_note") S omittedCommandsNote,
+            @JsonProperty("command") String command,
             @JsonProperty("cluster") String cluster,
             @JsonProperty("version") String version,
             @JsonProperty("technique") String technique,
-            @JsonProperty("reason") S reason) {}
+            @JsonProperty("id") String id) {}
+
+    record LossTable<S>(
+            @JsonProperty("rows") List<LossVariables<S>> rows,
+            @JsonProperty("notes") List<S> notes) {}
 
     record LossVariables<S>(
             @JsonProperty("name") String name,
-            @JsonProperty("account") String account,
-            @JsonProperty("outcome") String outcome,
+            @JsonProperty("messages") String messages,
+            @JsonProperty("at_risk") String atRisk,
             @JsonProperty("loses_data") boolean losesData,
-            @JsonProperty("explanation") S explanation,
-            @JsonProperty("other_count") int otherCount,
-            @JsonProperty("other_names") String otherNames) {}
+            @JsonProperty("explanation") S explanation) {}
 
     record GroupVariables<S>(
             @JsonProperty("first_number") int firstNumber,
@@ -78,46 +81,59 @@ record PlanPage<S>(PlanView view, Source source, UnaryOperator<String> formatNam
 
     record ManualStepVariables<S>(
             @JsonProperty("id") String id,
-            @JsonProperty("expect") S expect,
+            @JsonProperty("label") String label,
+            @JsonProperty("instructions") S instructions,
             @JsonProperty("commands") List<String> commands,
             @JsonProperty("fence") String fence) {}
 
+    /** Returns the changes that a page lists. Each format lays them out in its own way. */
+    List<PlanChange> listedChanges() {
+        return PlanChanges.of(view.plan()).firstOfEachKind(MAX_ROWS);
+    }
+
     Variables<S> buildVariables() {
         Plan plan = view.plan();
+        var stepNotes = new ArrayList<String>();
+        Repair.describePossibleRepairs(plan.steps()).ifPresent(stepNotes::add);
+        stepNotes.add(PlanDescriptions.CONTEXTS_NOTE);
         return new Variables<>(
-                formatName.apply(plan.isEmpty() ? "No changes" : plan.scenario().title()),
-                PlanDescriptions.summarizeSteps(plan),
-                PlanDescriptions.CONTEXTS_NOTE,
-                formatSentence.apply(PlanDescriptions.OMITTED_COMMANDS_NOTE),
+                formatName.apply(PlanDescriptions.title(plan)),
+                PlanSummary.headline(plan),
                 RunProgress.describe(plan.steps(), view),
-                PlanDescriptions.describeEmptyLossReport(plan),
-                LossRow.groupAll(plan).stream().map(this::buildLoss).toList(),
-                plan.warnings().stream().map(formatSentence).toList(),
+                formatAll(PlanChanges.of(plan).describeUnlisted(listedChanges().size())),
+                formatSentence.apply(PlanDescriptions.describeEmptyLossReport(plan)),
+                buildLossTable(LossRow.ofStreams(plan), "stream"),
+                buildLossTable(LossRow.ofConsumers(plan), "row"),
+                formatAll(plan.warnings()),
+                formatName.apply(PlanSummary.describeSteps(plan)),
+                PlanTimeEstimate.describe(plan),
+                formatSentence.apply(plan.strategy().reason()),
+                formatAll(stepNotes),
+                PlanDescriptions.POINT_OF_NO_RETURN,
                 StepGroup.groupAll(plan).stream().map(this::buildGroup).toList(),
+                formatSentence.apply(PlanDescriptions.OMITTED_COMMANDS_NOTE),
+                view.file().isEmpty() ? "" : Messages.escapeControls(view.applyCommand()),
                 formatName.apply(plan.cluster()),
                 plan.version().toString(),
                 PlanDescriptions.describeTechnique(plan),
-                formatSentence.apply(plan.strategy().reason()));
+                Messages.escapeControls(view.id()));
     }
 
-    private LossVariables<S> buildLoss(LossRow.SimilarRows rows) {
-        LossRow first = rows.first();
-        String explanation = first.explanation();
-        String otherNames = rows.joinOtherLabels();
-        if (source == Source.TOPOLOGY) {
-            explanation = first.losesData()
-                    ? "How much data is at risk is known only after the loss."
-                    : "No data is at risk.";
-            otherNames = rows.others().stream().map(LossRow::name).collect(Collectors.joining(", "));
-        }
+    private LossTable<S> buildLossTable(List<LossRow> rows, String noun) {
+        List<String> notes = rows.size() > MAX_ROWS
+                ? List.of(PlanDescriptions.describeOmitted(rows.size() - MAX_ROWS, noun))
+                : List.of();
+        return new LossTable<>(
+                rows.stream().limit(MAX_ROWS).map(this::buildLoss).toList(), formatAll(notes));
+    }
+
+    private LossVariables<S> buildLoss(LossRow row) {
         return new LossVariables<>(
-                formatName.apply(first.name()),
-                formatName.apply(first.account()),
-                first.outcome(),
-                first.losesData(),
-                formatSentence.apply(explanation),
-                rows.others().size(),
-                formatName.apply(otherNames));
+                formatName.apply(row.name()),
+                row.messages(),
+                row.atRisk(),
+                row.losesData(),
+                formatSentence.apply(row.explanation()));
     }
 
     private GroupVariables<S> buildGroup(StepGroup group) {
@@ -151,27 +167,21 @@ record PlanPage<S>(PlanView view, Source source, UnaryOperator<String> formatNam
                 formatSentence.apply(PlanDescriptions.describeUndo(step)));
     }
 
-    /** Omits the conditions on streams if their sequences are placeholders. */
-    private List<S> formatConditions(List<Condition> conditions) {
-        return conditions.stream()
-                .filter(condition -> source == Source.OBSERVATION || condition.stream() == null)
-                .map(Condition::describe)
-                .map(formatSentence)
-                .toList();
-    }
-
     private ManualStepVariables<S> buildManualStep(Step step) {
-        boolean mentionsPlaceholder = source == Source.TOPOLOGY
-                && step.action().stream() != null
-                && step.action().is(WAITS);
-        String expect = mentionsPlaceholder
-                ? "the replicas on reachable servers are current, and have every message that survived"
-                : step.byHand().instructions();
         List<String> commands = step.byHand().commands();
         return new ManualStepVariables<>(
                 Messages.escapeControls(step.id().text()),
-                formatSentence.apply(expect),
+                PlanDescriptions.labelInstructions(step),
+                formatSentence.apply(step.byHand().instructions()),
                 commands.stream().map(Messages::escapeControls).toList(),
                 Markdown.fenceFor(commands));
+    }
+
+    private List<S> formatConditions(List<Condition> conditions) {
+        return formatAll(conditions.stream().map(Condition::describe).toList());
+    }
+
+    private List<S> formatAll(List<String> sentences) {
+        return sentences.stream().map(formatSentence).toList();
     }
 }

@@ -8,6 +8,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
 import java.util.ArrayList;
+import java.util.stream.Stream;
 
 /**
  * Estimates how long a plan takes to read and to apply. The durations are upper bounds from labs of three to nine
@@ -34,24 +35,25 @@ public final class PlanTimeEstimate {
     public static int estimateReadingMinutes(Plan plan) {
         var texts = new ArrayList<String>(plan.warnings());
         texts.add(plan.scenario().title());
-        LossRow.groupAll(plan)
-                .forEach(rows ->
-                        texts.add(rows.first().name() + " " + rows.first().explanation()));
+        Stream.concat(
+                        LossRow.ofStreams(plan).stream().limit(PlanSummary.MAX_TEXT_ROWS),
+                        LossRow.ofConsumers(plan).stream().limit(PlanSummary.MAX_TEXT_ROWS))
+                .forEach(row -> texts.add(row.name() + " " + row.explanation()));
         StepGroup.groupAll(plan).forEach(group -> texts.add(group.title()));
         int words = texts.stream().mapToInt(text -> text.split(" ").length).sum();
         return roundUpToMinutes(words * 60.0 / WORDS_PER_MINUTE);
     }
 
-    /** Describes the time to read the plan and the time to apply it. */
+    /** Describes the estimated time to apply the plan. */
     static String describe(Plan plan) {
-        var text = new StringBuilder("About " + estimateReadingMinutes(plan) + " min to read.");
-        text.append(" `apply` usually takes less than " + roundUpToMinutes(estimateApplySeconds(plan)) + " min");
+        var text =
+                new StringBuilder("Estimated duration: under " + roundUpToMinutes(estimateApplySeconds(plan)) + " min");
         long replicatedBytes = estimateReplicatedBytes(plan);
         if (replicatedBytes >= NOTABLE_BYTES) {
-            text.append(", and the time to copy " + ByteSizes.format(replicatedBytes) + " of streams");
+            text.append(", plus the time to replicate " + ByteSizes.format(replicatedBytes));
         }
         if (plan.steps().stream().anyMatch(step -> step.action().is(NEEDS_DRIVER))) {
-            text.append("; longer if a person starts and stops the servers");
+            text.append("; longer with manual steps");
         }
         return text.append('.').toString();
     }

@@ -56,4 +56,9 @@ public record PlanView(
     StepState stateOf(StepId step) {
         return states == null ? null : states.getOrDefault(step, StepState.TO_DO);
     }
+
+    /** Returns the command that shows every step of the plan. */
+    String detailsCommand() {
+        return "stretchc show " + ShellWord.quote(file) + " --details";
+    }
 }

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 final class SentenceValues {
     private static final Pattern NAME = Pattern.compile("`[^`]*`");
 
-    /** A name in backticks, or a number. Group 1 matches if the number counts messages. */
-    private static final Pattern NAME_OR_NUMBER = Pattern.compile("`[^`]*`|\\d+( messages?)?");
+    /** A name in backticks, or a number with the noun that follows it if it counts messages. */
+    private static final Pattern NAME_OR_NUMBER = Pattern.compile("`[^`]*`|\\d+(?: messages?)?");
 
     private SentenceValues() {}
 
@@ -33,18 +33,5 @@ final class SentenceValues {
 
     static String removeNamesAndNumbers(String sentence) {
         return NAME_OR_NUMBER.matcher(sentence).replaceAll("");
-    }
-
-    /** Removes all numbers of messages, and the names and other numbers that occur in the label. */
-    static String removeMessageCountsAndValuesOf(String label, String sentence) {
-        return NAME_OR_NUMBER.matcher(sentence).replaceAll(match -> {
-            boolean isMessageCount = match.group(1) != null;
-            boolean isInLabel = label.contains(removeBackticks(match.group()));
-            return isMessageCount || isInLabel ? "" : Matcher.quoteReplacement(match.group());
-        });
-    }
-
-    static String removeBackticks(String text) {
-        return text.replace("`", "");
     }
 }

@@ -64,7 +64,8 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> startServer(StartServer action) {
-        String store = action.blank() ? ". The store must be empty or missing: rename an old one first." : "";
+        String store =
+                action.blank() ? ". The store directory must be empty or absent: rename an existing one first." : "";
         return List.of(askOperator(step.byHand().instructions() + store));
     }
 
@@ -112,7 +113,8 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     public List<String> rescueQuorum(RescueQuorum action) {
         return List.of(
                 "! ours | grep -v '\"quorum_needed\":' | grep -q '\"meta_cluster\":' || fail "
-                        + quoteMessage("this nats CLI is too old to show a lowered quorum"),
+                        + quoteMessage(
+                                "this nats CLI is too old to report a lowered quorum. Upgrade it, then run this script again"),
                 retryUntilSuccess("rescued " + step.command(NatsCommand.RESCUE)));
     }
 
@@ -153,7 +155,8 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
         var lines = new ArrayList<String>();
         action.describeOldValues()
                 .ifPresent(oldValues -> lines.add("confirm " + quoteMessage(oldValues) + " "
-                        + quoteMessage("`nats stream info` shows them. A value that is already the new one is fine.")));
+                        + quoteMessage(
+                                "Use `nats stream info`. A setting that already has its new value is also fine.")));
         lines.addAll(commandsOrOperator());
         return lines;
     }
@@ -202,7 +205,7 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     public List<String> verifyCluster(VerifyCluster action) {
         var lines = new ArrayList<>(step.byHand().commands());
         lines.add("confirm " + quoteMessage(step.byHand().instructions()) + " "
-                + quoteMessage("`stretchc verify` checks more."));
+                + quoteMessage("For a complete check, run `stretchc verify`."));
         return lines;
     }
 
@@ -246,7 +249,7 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     private String unreachabilityGuard(ServerName server) {
         boolean mustBeUnreachable =
                 step.before().stream().anyMatch(c -> c.unreachableServers().contains(server));
-        return mustBeUnreachable ? "quietly " + quoteName(server.text()) + " " : "";
+        return mustBeUnreachable ? "if_unreachable " + quoteName(server.text()) + " " : "";
     }
 
     private String deleteStream() {
@@ -258,6 +261,6 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     }
 
     private static String askOperator(String task) {
-        return "person " + quoteMessage(task);
+        return "manual_step " + quoteMessage(task);
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellCheck> {
     @Override
     public ShellCheck unreachable(ServerCondition.Unreachable condition) {
-        return automatic("silent " + quoteNames(condition.servers()));
+        return automatic("unreachable " + quoteNames(condition.servers()));
     }
 
     @Override
@@ -28,7 +28,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck jetStreamEnabled(ServerCondition.JetStreamEnabled condition) {
-        return automatic("answering " + quoteNames(condition.servers()));
+        return automatic("jetstream_up " + quoteNames(condition.servers()));
     }
 
     @Override
@@ -70,7 +70,7 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck metaSnapshotSaved(MetaCondition.MetaSnapshotSaved condition) {
-        return manual("Wait for a minute in which no stream or consumer is created, changed or deleted.");
+        return manual("Wait until no stream or consumer has been created, changed or deleted for one minute.");
     }
 
     @Override
@@ -145,8 +145,9 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
     @Override
     public ShellCheck streamFullyReplicated(StreamCondition.StreamFullyReplicated condition) {
         return partial(
-                "whole " + condition.replicas() + " " + condition.lastSequence() + " " + streamInfoCommand(condition),
-                "The stream is checked; for its consumers, see " + consumerReport(condition) + ".",
+                "fully_replicated " + condition.replicas() + " " + condition.lastSequence() + " "
+                        + streamInfoCommand(condition),
+                "This script checked the stream. Check its consumers with " + consumerReport(condition) + ".",
                 "no_consumers " + streamInfoCommand(condition));
     }
 

@@ -41,13 +41,13 @@ public final class ShellPlan {
         var text = new StringBuilder("#!/bin/sh\n");
         text.append("# " + Messages.escapeControls(plan.scenario().title()) + "\n# plan " + Messages.escapeControls(id)
                 + "\n");
-        plan.warnings().forEach(warning -> text.append("# ! " + Messages.escapeControls(warning) + "\n"));
+        plan.warnings().forEach(warning -> text.append("# Warning: " + Messages.escapeControls(warning) + "\n"));
         text.append("SYSTEM=" + contexts.system() + "\n");
         text.append("CLUSTER=" + ShellText.quoteName(plan.cluster()) + "\n");
         text.append("[ -n \"${PROGRESS:-}\" ] || PROGRESS=" + ShellWord.quote(progressFile(id)) + "\n");
         text.append(PackagedText.read("render/plan.sh"));
         if (plan.steps().stream().anyMatch(step -> step.action().backup() != null)) {
-            text.append(": \"${BACKUPS:?put BACKUPS=DIRECTORY, the directory of the backups, before the command}\"\n");
+            text.append(": \"${BACKUPS:?set BACKUPS to the backup directory}\"\n");
         }
         for (Step step : plan.steps()) {
             String stepId = quoteMessage(step.id().text());
@@ -57,7 +57,8 @@ public final class ShellPlan {
             renderStep(step).forEach(line -> text.append("  " + line + "\n"));
             text.append("  finish " + stepId + "\nfi\n");
         }
-        return text.append("\nrm -f -- \"$PROGRESS\"\nsay 'Done.'\n").toString();
+        return text.append("\nrm -f -- \"$PROGRESS\"\nsay 'Runbook complete.'\n")
+                .toString();
     }
 
     private static String progressFile(String id) {
@@ -112,8 +113,8 @@ public final class ShellPlan {
         String test = condition.accept(checks).test();
         StreamId stream = condition.stream();
         if (!condition.unreachableServers().isEmpty()) {
-            lines.add("silent " + ShellText.quoteNames(condition.unreachableServers()) + " || fail "
-                    + quoteMessage("a server answers that must be down before this step: "
+            lines.add("unreachable " + ShellText.quoteNames(condition.unreachableServers()) + " || fail "
+                    + quoteMessage("this step is unsafe because a server that must be down is up: "
                             + NameLists.joinAlternatives(condition.unreachableServers())));
             if (test != null) {
                 return lines;
@@ -123,9 +124,9 @@ public final class ShellPlan {
             return List.of(test + " || fail "
                     + quoteMessage(Messages.format(
                             """
-                    before this step, it must hold that %s. Either clients wrote to it, or a restore was interrupted,
-                    or no server answers. If nobody needs these messages, delete the stream with %s, then run this
-                    script again""", condition.describe(), "`" + contexts.streamCommand("stream rm -f", stream) + "`")));
+                    this step would delete messages. It requires that %s. Possible causes: clients wrote to the stream, a restore was
+                            interrupted, or no server is reachable. If you do not need these messages, delete the stream
+                            with %s, then run this script again""", condition.describe(), "`" + contexts.streamCommand("stream rm -f", stream) + "`")));
         }
         lines.addAll(renderCheck(step, condition));
         return lines;

@@ -36,7 +36,14 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
         return groups;
     }
 
-    static StepGroup ofSingleStep(int number, Step step) {
+    /** Returns one group for each step of a plan. */
+    static List<StepGroup> ofEachStep(Plan plan) {
+        return IntStream.range(0, plan.steps().size())
+                .mapToObj(index -> ofSingleStep(index + 1, plan.steps().get(index)))
+                .toList();
+    }
+
+    private static StepGroup ofSingleStep(int number, Step step) {
         return new StepGroup(number, 1, List.of(step));
     }
 
@@ -93,7 +100,7 @@ record StepGroup(int firstNumber, int roundLength, List<Step> steps) {
                 .toList();
         return otherSubjects.isEmpty()
                 ? sentence
-                : sentence + "; the same for " + Messages.joinAbbreviated(otherSubjects, MAX_NAMES_IN_TITLE, 2);
+                : sentence + "; repeat for " + Messages.joinAbbreviated(otherSubjects, MAX_NAMES_IN_TITLE, 2);
     }
 
     /** Returns the group with the shortest round that repeats at this index, or else the single step. */

@@ -3,27 +3,33 @@ package io.stretchc.render;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /**
- * Renders a plan as plain text. Use the static methods; an instance is one rendering in progress.
+ * Renders a plan as plain text: the summary, the changes, the data at risk, the warnings, the steps and the apply
+ * command. Use the static methods; an instance is one rendering in progress.
  *
  * @param text the text so far
  */
 public record TextPlan(Screen screen, TextLines text) {
+    private static final String INDENT = "  ";
     private static final String DETAIL_INDENT = "     ";
     private static final String DETAIL_HANGING_INDENT = "       ";
 
     /** How much is shown of the steps. */
-    private enum StepDetail {
+    public enum StepDetail {
+        /** Only their number, and the first that is irreversible. */
+        COUNT,
         /** One line for each group of similar steps. */
+        GROUPS,
+        /** One line for each step. */
         TITLES,
-        /** Every step with its reason, conditions, manual instructions and undo. */
+        /** Every step with its reason, conditions, manual instructions and undo. No list of the plan is cut short. */
         FULL
     }
 
@@ -34,12 +40,17 @@ public record TextPlan(Screen screen, TextLines text) {
 
     /** Renders the plan with all details of its steps. */
     public static String render(PlanView view, Screen screen) {
-        return new TextPlan(screen, new TextLines()).renderPlan(view, StepDetail.FULL);
+        return render(view, screen, StepDetail.FULL);
+    }
+
+    /** Renders the plan with this much of its steps. */
+    public static String render(PlanView view, Screen screen, StepDetail detail) {
+        return new TextPlan(screen, new TextLines()).renderPlan(view, detail);
     }
 
     /** Renders the plan with one line for each group of similar steps. */
     public static String summary(PlanView view, Screen screen) {
-        return new TextPlan(screen, new TextLines()).renderPlan(view, StepDetail.TITLES);
+        return render(view, screen, StepDetail.GROUPS);
     }
 
     private String renderPlan(PlanView view, StepDetail detail) {
@@ -47,12 +58,14 @@ public record TextPlan(Screen screen, TextLines text) {
         if (plan.isEmpty()) {
             addParagraph("", "", PlanDescriptions.describeEmptyPlan(plan));
         } else {
+            int maxRows = detail == StepDetail.FULL ? Integer.MAX_VALUE : PlanSummary.MAX_TEXT_ROWS;
             addHeader(view);
-            addLossReport(plan);
+            addChanges(plan, maxRows);
+            text.add("\n" + new TextPlanLosses(plan, screen, maxRows).render());
             addWarnings(plan);
             addSteps(view, detail);
             if (!view.file().isEmpty()) {
-                text.add("\nTo apply it\n  " + Messages.escapeControls(view.applyCommand()) + "\n");
+                text.add("\nTo apply this plan\n" + INDENT + Messages.escapeControls(view.applyCommand()) + "\n");
             }
         }
         return screen.wrapLines(text.toString());
@@ -60,87 +73,85 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void addHeader(PlanView view) {
         Plan plan = view.plan();
-        text.add(Messages.escapeControls(plan.scenario().title()) + "\n\n");
+        text.add(PlanSummary.headline(plan) + "\n\n");
         TextTable table = screen.newTable()
-                .addRow("plan", screen.isTerminal() ? Plan.shortId(view.id()) : view.id())
-                .addRow("cluster", Messages.escapeControls(plan.cluster()) + ", nats-server " + plan.version());
+                .addRow("Goal:", Messages.escapeControls(PlanDescriptions.title(plan)))
+                .addRow("Cluster:", Messages.escapeControls(plan.cluster()) + " (nats-server " + plan.version() + ")");
         String technique = PlanDescriptions.describeTechnique(plan);
         if (!technique.isEmpty()) {
-            table.addRow("technique", technique);
+            table.addRow("Technique:", technique);
         }
-        StepId pointOfNoReturn = plan.pointOfNoReturn();
-        table.addRow(
-                "point of no return",
-                pointOfNoReturn == null ? "none, every step can be undone" : pointOfNoReturn.text());
-        text.add(table.render("  "));
-        addParagraph("  ", "  ", plan.strategy().reason());
+        table.addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id());
+        if (view.states() != null) {
+            table.addRow("Progress:", RunProgress.describe(plan.steps(), view));
+        }
+        text.add(table.render(INDENT));
     }
 
-    private void addLossReport(Plan plan) {
-        text.add("\nWhat may be lost\n");
-        List<LossRow.SimilarRows> losses = LossRow.groupAll(plan);
-        if (losses.isEmpty()) {
-            addParagraph("  ", "  ", PlanDescriptions.describeEmptyLossReport(plan));
-        }
-        for (LossRow.SimilarRows rows : losses) {
-            LossRow first = rows.first();
-            text.add("  " + Messages.escapeControls(first.name() + " of " + first.account() + ": " + first.outcome())
-                    + "\n");
-            addParagraph("    ", "    ", first.explanation());
-            if (!rows.others().isEmpty()) {
-                addParagraph("    ", "    ", "The same for " + rows.joinOtherLabels());
-            }
+    private void addChanges(Plan plan, int maxRows) {
+        PlanChanges changes = PlanChanges.of(plan);
+        List<PlanChange> listed = changes.firstOfEachKind(maxRows);
+        if (!listed.isEmpty()) {
+            text.add("\nChanges\n" + TextPlanChanges.render(listed, screen, INDENT));
+            changes.describeUnlisted(listed.size()).forEach(this::addParagraph);
         }
     }
 
     private void addWarnings(Plan plan) {
         if (!plan.warnings().isEmpty()) {
-            text.add("\nBefore you approve\n");
+            text.add("\nWarnings\n");
             plan.warnings().forEach(warning -> addParagraph("  - ", "    ", warning));
         }
     }
 
     private void addSteps(PlanView view, StepDetail detail) {
+        Plan plan = view.plan();
         text.add("\nSteps\n");
-        if (detail == StepDetail.FULL) {
-            addParagraph("  ", "  ", PlanDescriptions.CONTEXTS_NOTE);
-        }
-        var firstNumberByKey = new LinkedHashMap<Object, Integer>();
-        for (StepGroup group : StepGroup.groupAll(view.plan())) {
-            if (view.plan().isPointOfNoReturn(group.steps().get(0))) {
-                text.add("  ---- point of no return: what follows cannot be undone ----\n");
-            }
-            if (detail == StepDetail.TITLES) {
-                addTitle(group, view);
-            } else {
-                addEachStep(group, view, firstNumberByKey);
-            }
+        addParagraph(PlanSummary.describeSteps(plan));
+        addParagraph(plan.strategy().reason());
+        switch (detail) {
+            case COUNT -> addDetailsCommand(view);
+            case GROUPS -> addTitles(StepGroup.groupAll(plan), view);
+            case TITLES -> addTitles(StepGroup.ofEachStep(plan), view);
+            case FULL -> addStepsInFull(view);
         }
     }
 
-    /**
-     * Adds the steps of a group one by one. A step that is similar to an earlier one refers to it for its details.
-     *
-     * @param firstNumberByKey the number of the first step with each {@link StepGroup#similarityKey}; this method adds
-     *     to it
-     */
-    private void addEachStep(StepGroup group, PlanView view, Map<Object, Integer> firstNumberByKey) {
-        int number = group.firstNumber();
-        for (Step step : group.steps()) {
-            addTitle(StepGroup.ofSingleStep(number, step), view);
-            Integer similarStep = firstNumberByKey.putIfAbsent(StepGroup.similarityKey(step), number);
+    private void addDetailsCommand(PlanView view) {
+        if (!view.file().isEmpty()) {
+            text.add(INDENT + "To see each step: " + Messages.escapeControls(view.detailsCommand()) + "\n");
+        }
+    }
+
+    private void addTitles(List<StepGroup> groups, PlanView view) {
+        text.add("\n");
+        groups.forEach(group -> addTitle(group, view));
+    }
+
+    /** A step that is similar to an earlier one refers to it for its reason, conditions and undo. */
+    private void addStepsInFull(PlanView view) {
+        Repair.describePossibleRepairs(view.plan().steps()).ifPresent(this::addParagraph);
+        addParagraph(PlanDescriptions.CONTEXTS_NOTE);
+        text.add("\n");
+        var firstNumberByKey = new HashMap<Object, Integer>();
+        for (StepGroup single : StepGroup.ofEachStep(view.plan())) {
+            Step step = single.steps().get(0);
+            addTitle(single, view);
+            Integer similarStep = firstNumberByKey.putIfAbsent(StepGroup.similarityKey(step), single.firstNumber());
             if (similarStep == null) {
                 addDetails(step);
             } else {
                 addManualInstructions(step);
-                text.add(DETAIL_INDENT + "reason, conditions and undo: as in step " + similarStep + "\n");
+                text.add(DETAIL_INDENT + "See step " + similarStep + " for the reason, the checks and how to undo.\n");
             }
-            number++;
         }
     }
 
     private void addTitle(StepGroup group, PlanView view) {
         List<Step> steps = group.steps();
+        if (view.plan().isPointOfNoReturn(steps.get(0))) {
+            text.add(INDENT + "---- " + PlanDescriptions.POINT_OF_NO_RETURN + " ----\n");
+        }
         String progress = RunProgress.describe(steps, view);
         String title = Messages.escapeControls(group.title());
         if (RunProgress.combinedState(steps, view) == StepState.SKIPPED) {
@@ -162,10 +173,10 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void addDetails(Step step) {
         addParagraph(DETAIL_INDENT, DETAIL_INDENT, step.reason());
-        step.before().forEach(condition -> addDetail("before", condition.describe()));
+        step.before().forEach(condition -> addDetail("requires", condition.describe()));
         addManualInstructions(step);
-        String timeout = ", within " + PlanDescriptions.describeTimeout(step);
-        step.after().forEach(condition -> addDetail("after", condition.describe() + timeout));
+        String timeout = " (timeout " + PlanDescriptions.describeTimeout(step) + ")";
+        step.after().forEach(condition -> addDetail("done when", condition.describe() + timeout));
         addDetail("undo", PlanDescriptions.describeUndo(step));
     }
 
@@ -173,11 +184,15 @@ public record TextPlan(Screen screen, TextLines text) {
         step.byHand()
                 .commands()
                 .forEach(command -> text.add(DETAIL_INDENT + "$ " + Messages.escapeControls(command) + "\n"));
-        addDetail("by hand", step.byHand().instructions());
+        addDetail(PlanDescriptions.labelInstructions(step), step.byHand().instructions());
     }
 
     private void addDetail(String label, String content) {
         addParagraph(DETAIL_INDENT + label + ": ", DETAIL_HANGING_INDENT, content);
+    }
+
+    private void addParagraph(String content) {
+        addParagraph(INDENT, INDENT, content);
     }
 
     private void addParagraph(String firstPrefix, String otherPrefix, String content) {

@@ -1,28 +1,28 @@
 set -u
 
-fail() { printf 'stopped: %s\n' "$1" >&2; exit 5; }
+fail() { printf 'Error: %s\n' "$1" >&2; exit 5; }
 for tool in awk grep nats rm sed; do
-  command -v "$tool" > /dev/null || fail "the tool $tool is missing"
+  command -v "$tool" > /dev/null || fail "$tool is not installed"
 done
 say() { printf '\n== %s\n' "$1"; }
-# person TEXT: asks the person to do it, and waits for the answer
-person() {
-  printf '   %s\n   Type done when you have done it: ' "$1"
-  read -r answer || fail 'no answer'
-  [ "$answer" = done ] || fail 'the answer was not `done`'
+# manual_step TEXT: asks the operator to perform a step, and waits for the confirmation
+manual_step() {
+  printf '   %s\n   Type done to continue: ' "$1"
+  read -r answer || fail 'the manual step was not confirmed: no input'
+  [ "$answer" = done ] || fail 'the manual step was not confirmed: expected `done`'
 }
 # confirm CONDITION HINT: asks the operator to check a condition that this script cannot check
-confirm() { person "Check that $1. $2"; }
+confirm() { manual_step "Check that $1. $2"; }
 # PROGRESS has the ids of the finished steps, so that the next run resumes after them. The last step removes it.
-true >> "$PROGRESS" || fail "$PROGRESS cannot be written. Put PROGRESS=FILE before the command"
+true >> "$PROGRESS" || fail "cannot write $PROGRESS. Set PROGRESS to a writable file"
 # begin ID TITLE: announces a step; fails if an earlier run has finished it
 begin() {
   say "$2"
   grep -qxF -e "$1" "$PROGRESS" || return 0
-  printf '   Finished by an earlier run, according to %s.\n' "$PROGRESS"
+  printf '   Skipped: an earlier run completed this step (recorded in %s).\n' "$PROGRESS"
   return 1
 }
-finish() { printf '%s\n' "$1" >> "$PROGRESS" || fail "$PROGRESS cannot be written"; }
+finish() { printf '%s\n' "$1" >> "$PROGRESS" || fail "cannot write $PROGRESS"; }
 # accepted nats request ...: the CLI exits with 0 even if the response is an error
 accepted() {
   response=$("$@") || return 1
@@ -30,7 +30,7 @@ accepted() {
   ! printf '%s' "$response" | grep -qF '"error":{'
 }
 # keeping_metadata CONTEXT STREAM COMMAND...: runs `nats stream edit`. Its --metadata options replace all keys, so they
-# are left out if the stream has got keys of its own since the plan was made
+# are left out if other keys were added to the stream after the plan was created
 keeping_metadata() {
   config=$(nats stream info --json "$1" -- "$2" 2>/dev/null) || return 1
   shift 2
@@ -48,7 +48,7 @@ step_down() {
   tries=0
   until applied; do
     tries=$((tries + 1))
-    [ "$tries" -le 20 ] || fail 'the leader did not move'
+    [ "$tries" -le 20 ] || fail 'the leader did not move after 20 step-downs'
     "$@"
     sleep 2
   done
@@ -58,7 +58,7 @@ await() {
   seconds=$1; what=$2; shift 2
   limit=$(($(date +%s) + seconds))
   until "$@"; do
-    [ "$(date +%s)" -lt "$limit" ] || fail "this did not happen within $seconds s: $what. Find out why, fix it, then run this script again"
+    [ "$(date +%s)" -lt "$limit" ] || fail "timed out after $seconds s waiting for: $what. Fix the cause, then run this script again"
     sleep 1
   done
 }
@@ -71,10 +71,10 @@ ours() {
       return substr(rest, 1, index(rest, "\"") - 1)
     }
     { line[NR] = $0; domain[NR] = text("\"domain\":\"") }
-    text("\"cluster\":\"") == ENVIRON["CLUSTER"] { home[domain[NR]] = 1 }
-    END { for (i = 1; i <= NR; i++) if (domain[i] in home) print line[i] }'
+    text("\"cluster\":\"") == ENVIRON["CLUSTER"] { own[domain[NR]] = 1 }
+    END { for (i = 1; i <= NR; i++) if (domain[i] in own) print line[i] }'
 }
-# meta: the report of the meta leader, if one server claims to be it and enough members answer to follow it;
+# meta: the report of the meta leader, if one server claims leadership and a quorum of peers is up;
 # else fails with 1, or with 10 when no server names a leader, or 11 when only other servers name one
 meta() {
   ours | awk '
@@ -106,9 +106,9 @@ meta() {
     }'
 }
 led() { meta > /dev/null; }
-# unled: servers answer, and none claims to be the meta leader
+# unled: servers are up, and none claims to be the meta leader
 unled() { meta > /dev/null; case $? in 10 | 11) return 0 ;; *) return 1 ;; esac; }
-# leaderless: servers answer, and none names a meta leader
+# leaderless: servers are up, and none names a meta leader
 leaderless() { meta > /dev/null; [ $? -eq 10 ]; }
 # member NAME: the meta leader is that server, or lists it
 member() { meta | grep -qF "\"name\":\"$1\""; }
@@ -122,9 +122,9 @@ without() {
   seen=$(meta) || return 1
   ! printf '%s' "$seen" | grep -qF "\"name\":\"$1\""
 }
-# everyone: the reports of all servers that answer within two seconds
+# everyone: the reports of all servers that respond within two seconds
 everyone() { nats server request jetstream --timeout=2s "$SYSTEM" 9999 2>/dev/null; }
-# report NAME: the report of that server; fails if it does not answer
+# report NAME: the report of that server; fails if it is unreachable
 report() { everyone | grep -F "\"server\":{\"name\":\"$1\""; }
 # listed REPORTS NAME...: there is a report of each of them
 listed() {
@@ -133,20 +133,20 @@ listed() {
     printf '%s' "$reports" | grep -qF "\"server\":{\"name\":\"$name\"" || return 1
   done
 }
-# running NAME...: all of them answer
+# running NAME...: all of them are up
 running() { listed "$(everyone)" "$@"; }
-# answering NAME...: all of them answer, with JetStream enabled
-answering() { listed "$(everyone | grep -vF '"disabled":true')" "$@"; }
-# switched_off NAME: it answers, with JetStream disabled
+# jetstream_up NAME...: all of them are up, with JetStream enabled
+jetstream_up() { listed "$(everyone | grep -vF '"disabled":true')" "$@"; }
+# switched_off NAME: it is up, with JetStream disabled
 switched_off() { report "$1" | grep -qF '"disabled":true'; }
-# runs_version NAME VERSION: it answers, and runs that version
+# runs_version NAME VERSION: it is up, and runs that version
 runs_version() { report "$1" | grep -qF "\"ver\":\"$2\""; }
-# restarted NAME ID: it answers with JetStream enabled, and no longer has that server id
+# restarted NAME ID: it is up with JetStream enabled, and no longer has that server id
 restarted() { report "$1" | grep -vF '"disabled":true' | grep -qvF "\"id\":\"$2\""; }
-# silent NAME...: servers answer, but none of these, within two seconds
-silent() {
+# unreachable NAME...: other servers are up, but none of these responds within two seconds
+unreachable() {
   seen=$(everyone)
-  printf '%s' "$seen" | grep -qF '"server":{' || fail 'no server answers'
+  printf '%s' "$seen" | grep -qF '"server":{' || fail 'no server is reachable'
   for name in "$@"; do
     printf '%s' "$seen" | grep -qF "\"server\":{\"name\":\"$name\"" && return 1
   done
@@ -160,9 +160,9 @@ gone() {
   "$@"
   without "$leaving"
 }
-# quietly NAME COMMAND...: runs the command, unless that server answers
-quietly() {
-  silent "$1" || fail "$1 answers: a server that answers must not be removed"
+# if_unreachable NAME COMMAND...: runs the command, unless that server is up
+if_unreachable() {
+  unreachable "$1" || fail "server $1 is up, so it must not be removed"
   shift
   "$@"
 }
@@ -182,7 +182,7 @@ joined() {
       -e "\"name\":\"$name\",\"current\":true,\"active\"" || return 1
   done
 }
-# natural: servers answer, and no quorum is lowered
+# natural: servers are up, and no quorum is lowered
 natural() {
   seen=$(ours) || return 1
   printf '%s' "$seen" | grep -q '"meta_cluster"' || return 1
@@ -220,13 +220,13 @@ keeping() {
     /}/ { counted = behind = 0 }
     END { print keep + 0 }')
 }
-# whole REPLICAS LAST_SEQUENCE nats stream info ...: it has so many replicas, and all keep up
-whole() {
+# fully_replicated REPLICAS LAST_SEQUENCE nats stream info ...: it has that many replicas, and all keep up
+fully_replicated() {
   others=$(($1 - 1)); wanted=$2; shift 2
   keeping "$@" || return 1
   [ "$replicas" -eq "$others" ] && [ "$keep" -eq "$others" ] && [ "$at" -ge "$wanted" ]
 }
-# most MEMBERS LAST_SEQUENCE nats stream info ...: at least so many replicas keep up
+# most MEMBERS LAST_SEQUENCE nats stream info ...: at least that many replicas keep up
 most() {
   others=$(($1 - 1)); wanted=$2; shift 2
   keeping "$@" || return 1
@@ -244,10 +244,10 @@ led_by() {
   leader=$1; shift
   info "$@" | grep -qF "\"leader\": \"$leader\""
 }
-# no_consumers nats stream info ...: the stream answers, and has no consumer
+# no_consumers nats stream info ...: the stream is available, and has no consumer
 no_consumers() { info "$@" | grep -Eq '^ *"consumer_count": 0,?$'; }
 # replicas ACCOUNT STREAM: a line for each server that holds the stream, whether it has a leader or not: the server,
-# its last sequence, the configured number of replicas and the placement tags, separated by tabs. Fails if no server answers.
+# its last sequence, the configured number of replicas and the placement tags, separated by tabs. Fails if no server is reachable.
 replicas() {
   ours --account="$1" --streams --config | STREAM=$2 awk '
     function after(from, key, at) { return (at = index(from, key)) ? substr(from, at + length(key)) : "" }
@@ -271,12 +271,12 @@ held_by() {
     $1 == ENVIRON["SERVER"] && $2 + 0 >= wanted + 0 { found = 1 }
     END { exit !found }'
 }
-# never_written ACCOUNT STREAM: servers answer, and none of them has or had a message of the stream
+# never_written ACCOUNT STREAM: servers are up, and none of them has or had a message of the stream
 never_written() {
   seen=$(replicas "$1" "$2") || return 1
   printf '%s\n' "$seen" | awk -F '\t' '$2 + 0 > 0 { written = 1 } END { exit written }'
 }
-# scaled REPLICAS ACCOUNT STREAM: the stream is configured with so many replicas
+# scaled REPLICAS ACCOUNT STREAM: the stream is configured with that many replicas
 scaled() { replicas "$2" "$3" | awk -F '\t' -v wanted="$1" '$3 == wanted { found = 1 } END { exit !found }'; }
 # placed TAGS ACCOUNT STREAM: the stream is configured with exactly these tags, given as the entries of a JSON list
 placed() {

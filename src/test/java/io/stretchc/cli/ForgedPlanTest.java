@@ -98,7 +98,7 @@ class ForgedPlanTest {
 
     @ParameterizedTest
     @MethodSource("plans")
-    void showRejectsAMalformedIdWithOneLine(String plan) {
+    void showRejectsAMalformedId(String plan) {
         String forged = plan.replaceFirst("id: \"sha256:.", "id: \"sha256:x");
 
         Invocation shown = show(forged, "text");
@@ -108,7 +108,7 @@ class ForgedPlanTest {
         assertThat(read(forged))
                 .isInstanceOfSatisfying(
                         PlanCodec.Reading.Bad.class,
-                        bad -> assertThat(shown.err()).contains(bad.reason()).hasLineCount(1));
+                        bad -> assertThat(shown.err()).contains(bad.reason()));
     }
 
     /** The runbook is run to its end, ignoring failures. */

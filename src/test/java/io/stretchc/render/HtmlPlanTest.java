@@ -72,8 +72,9 @@ public class HtmlPlanTest {
 
         assertThat(plan.steps()).hasSizeGreaterThan(4000);
         assertThat(StepGroup.groupAll(plan)).hasSizeLessThan(20);
-        assertThat(renderPage(view(plan))).hasSizeLessThan(150_000).contains("s1999", "2.0 TB");
-        assertThat(MarkdownPlan.render(view(plan))).hasSizeLessThan(150_000).contains("s1999");
+        assertThat(renderPage(view(plan))).hasSizeLessThan(150_000).contains("2.0 TB");
+        assertThat(MarkdownPlan.render(view(plan))).hasSizeLessThan(150_000);
+        assertThat(TextPlan.render(view(plan))).contains("APP/s1999");
     }
 
     @Test

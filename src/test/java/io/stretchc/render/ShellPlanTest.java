@@ -106,7 +106,7 @@ class ShellPlanTest {
                 assertThat(body)
                         .contains(
                                 condition instanceof Unreachable unreachable
-                                        ? "silent " + ShellText.quoteNames(unreachable.servers()) + " || fail "
+                                        ? "unreachable " + ShellText.quoteNames(unreachable.servers()) + " || fail "
                                         : condition.describe());
             }
             step.after().forEach(condition -> assertThat(body).contains(condition.describe()));

@@ -8,6 +8,7 @@ import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.PlanFile;
+import io.stretchc.application.session.PlanFileHistory;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.backups.store.BackupException;
@@ -30,6 +31,8 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.release.Technique;
+import io.stretchc.render.PlanRefusalText;
+import io.stretchc.render.PlanSummary;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.TextPlan;
 import java.io.File;
@@ -127,12 +130,12 @@ public final class PlanCreator {
             @Nullable String backups) {
         String file = Objects.requireNonNullElse(request.output(), DEFAULT_FILE);
         if (request.snapshot() == null && answers.equals(RecommendationPresenter.Answers.NONE) && canBeResumed(file)) {
-            console.say("refused: The plan " + Messages.quote(file) + " was begun, and is not at its end.\n"
-                    + "  To continue it:\n      stretchc apply " + DisplayedArgument.quote(file)
-                    + request.connection().toArguments()
-                    + "\n  To plan anew from what is there now:\n      stretchc plan " + commandArguments()
-                    + " -o new-plan.yaml");
-            return ExitCode.REFUSED;
+            return console.fail(
+                    ExitCode.REFUSED,
+                    "cannot create a plan: the apply of " + Messages.quote(file) + " has not finished\n\n"
+                            + "The file was not changed. A new plan needs another file name (-o).\n\n"
+                            + "To resume the apply:\n  stretchc apply " + DisplayedArgument.quote(file)
+                            + request.connection().toArguments());
         }
         return createPlan(
                 new RecommendationPresenter(console, verifier, change, answers, commandArguments()),
@@ -179,7 +182,7 @@ public final class PlanCreator {
         }
         String file = request.output();
         if (!isFileWritten && file != null && !file.equals(STANDARD_STREAM) && new File(file).exists()) {
-            console.say("The file " + Messages.quote(file) + " was not written: it still holds the plan of before.");
+            console.say("\nWarning: " + Messages.quote(file) + " was not updated. It still holds the previous plan.");
         }
         return code;
     }
@@ -198,7 +201,7 @@ public final class PlanCreator {
             input = new PlanBackups(backups, console).addTo(input);
         }
 
-        console.waits("the plan is made");
+        console.showActivity("Creating the plan");
         PlanResult result = goal.plan(topology, input);
         if (result instanceof PlanResult.Planned planned) {
             LOG.debug(
@@ -208,10 +211,9 @@ public final class PlanCreator {
             Optional<String> stillAlive =
                     lostServers == null ? Optional.empty() : lostServers.findRefusal(planned.plan(), input.snapshot());
             if (stillAlive.isPresent()) {
-                console.say("refused: " + stillAlive.get());
-                return ExitCode.REFUSED;
+                return console.fail(ExitCode.REFUSED, stillAlive.get());
             }
-            console.waits("the plan is proved");
+            console.showActivity("Simulating the plan");
             result = verifier.verify(input, result);
         }
         if (goal.coversWholeTopology(result)) {
@@ -254,17 +256,18 @@ public final class PlanCreator {
         }
         Optional<String> advice = topology.findVersionAdvice(input.snapshot(), commandArguments());
         if (advice.isPresent() && result instanceof PlanResult.NothingToDo) {
-            return new PlanResult.NothingToDo("Only the release differs from the topology. " + advice.get());
+            return new PlanResult.NothingToDo(
+                    "Only the nats-server version differs from the topology. " + advice.get());
         }
-        advice.ifPresent(text -> console.say("This plan does not change the release of the servers. " + text));
+        advice.ifPresent(text -> console.say("This plan does not change the nats-server version. " + text));
         return result;
     }
 
     /** Writes a plan without steps, so that a pipeline never applies the file of an earlier run. */
     private ExitCode reportNothingToDo(PlanResult.NothingToDo nothing, PlanInput input) throws IOException {
-        console.say("Nothing to do: " + nothing.why());
+        console.say("No changes. " + nothing.why());
         if (request.output() != null && !request.isAppliedNext()) {
-            write(codec.yaml(Plan.empty(input, nothing.why())));
+            write(codec.encode(Plan.empty(input, nothing.why()))).ifPresent(this::reportPreviousPlan);
         }
         return ExitCode.OK;
     }
@@ -272,61 +275,110 @@ public final class PlanCreator {
     private ExitCode reportRefusal(PlanResult.Refused refused) {
         for (Refusal refusal : refused.reasons()) {
             LOG.debug("Refused for {}", refusal.reason());
-            console.say("refused: " + refusal.problem());
             String remedy = refusal.suggestedRemedy().render(commandArguments());
-            if (!remedy.isEmpty()) {
-                console.say("  " + remedy);
-            }
+
+            console.printError(PlanRefusalText.render(refusal.problem(), remedy));
         }
         return ExitCode.REFUSED;
     }
 
     private ExitCode reportPlan(Plan plan, LiveTopology topology) throws IOException {
         PlanCodec.Encoded encoded = codec.encode(plan);
-        String id = encoded.id();
         ExitCode success = request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
         if (request.output() == null && console.terminal().out()) {
-            console.print(TextPlan.summary(new PlanView(plan, id, DEFAULT_FILE), console.screen()));
-            console.say("This is a summary, and no file was written. Before you apply it, give the command again"
-                    + " with `-o " + DEFAULT_FILE + "`.");
+            printSummary(new PlanView(plan, encoded.id(), ""));
+            console.say("\nThis plan was not saved. To save it for `apply`, run the same command with `-o "
+                    + DEFAULT_FILE + "`.");
             return success;
         }
-        write(encoded.yaml());
+        Optional<PlanFileHistory.PreviousPlan> previous = write(encoded);
+        Path file = outputFile();
         if (request.isAppliedNext()) {
-            console.print(TextPlan.summary(new PlanView(plan, id, ""), console.screen()));
+            previous.ifPresent(this::reportPreviousPlan);
+            printSummary(new PlanView(plan, encoded.id(), ""));
             return ExitCode.DIFFERENT;
         }
-        console.say("plan with " + plan.steps().size() + " steps, " + Plan.shortId(id));
+        if (file == null) {
+            console.say(PlanSummary.headline(plan) + " ID: " + Plan.shortId(encoded.id()));
+        } else {
+            printSummary(new PlanView(plan, encoded.id(), file.toString()));
+            mentionTopologyOption(plan, file);
+        }
         if (topology.localCluster().isEmpty()) {
             console.say(RequiredCredentials.describe(plan, topology.topology().backbone()));
         }
-        Path file = outputFile();
-        if (file != null) {
-            console.say("Read it with: stretchc show " + Messages.sanitize(String.valueOf(request.output())));
-            boolean findsTopology =
-                    PlanFile.topologyCandidates(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
-            if (!findsTopology && !request.file().equals(STANDARD_STREAM)) {
-                console.say(
-                        "To apply it, add the topology: `--topology " + DisplayedArgument.quote(request.file()) + "`.");
-            }
-        }
+        previous.ifPresent(this::reportPreviousPlan);
         return success;
     }
 
-    /** The journal of the previous plan is set aside only when the new plan is complete on disk. */
-    private void write(String yaml) throws IOException {
+    private void printSummary(PlanView view) {
+        console.print(TextPlan.render(view, console.screen(), TextPlan.StepDetail.COUNT));
+    }
+
+    private void mentionTopologyOption(Plan plan, Path file) {
+        boolean findsTopology =
+                PlanFile.topologyCandidates(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
+        if (!findsTopology && !request.file().equals(STANDARD_STREAM)) {
+            console.say("`apply` also needs `--topology " + DisplayedArgument.quote(request.file()) + "`.");
+        }
+    }
+
+    private void reportPreviousPlan(PlanFileHistory.PreviousPlan previous) {
+        String plan = "plan " + Plan.shortId(previous.id());
+        String journal = "`" + Messages.sanitizeSentence(previous.journalFile()) + "`";
+        String keptPlan = previous.planFile();
+        String kept = keptPlan == null
+                ? "Its journal is " + journal + "."
+                : "It is kept as `" + Messages.sanitizeSentence(keptPlan) + "`, with the journal " + journal + ".";
+        console.say(
+                switch (previous.state()) {
+                    case FINISHED -> "Note: replaced " + plan + ", which was applied. " + kept;
+                    case NOT_STARTED ->
+                        "Note: replaced " + plan + ", which made no changes. The next apply archives its journal "
+                                + journal + ".";
+                    case UNFINISHED_AND_IDENTICAL ->
+                        "Note: an apply of this plan has not finished. `apply` resumes it from " + journal + ".";
+                    case UNFINISHED ->
+                        "Warning: replaced " + plan + ", which is only partly applied.\n  " + kept + "\n  "
+                                + adviseOnUnfinishedPlan(previous);
+                });
+    }
+
+    private String adviseOnUnfinishedPlan(PlanFileHistory.PreviousPlan previous) {
+        String advice = "The new plan starts from the current state of the cluster, so apply only one of the two.";
+        String keptPlan = previous.planFile();
+        if (keptPlan == null) {
+            return advice;
+        }
+        Path savedTopology = JournalFile.topologyCopyPath(String.valueOf(request.output()));
+        String topologyOption = Files.isRegularFile(savedTopology)
+                ? " --topology " + DisplayedArgument.quote(savedTopology.toString())
+                : "";
+        return advice + " To finish the previous plan instead:\n      stretchc apply "
+                + DisplayedArgument.quote(keptPlan)
+                + " --journal " + DisplayedArgument.quote(previous.journalFile()) + topologyOption
+                + request.connection().toArguments();
+    }
+
+    /**
+     * Writes the plan. The previous plan and its journal are set aside only when the new plan is complete on disk.
+     *
+     * @return the plan that was replaced, if it has a journal
+     */
+    private Optional<PlanFileHistory.PreviousPlan> write(PlanCodec.Encoded plan) throws IOException {
         Path file = outputFile();
         if (file == null) {
-            console.out().write(yaml);
+            console.out().write(plan.yaml());
             console.out().flush();
-            return;
+            return Optional.empty();
         }
         Path temporary = AtomicFile.createTemporary(AtomicFile.temporaryDirectoryFor(file), "plan");
         try {
-            Files.writeString(temporary, yaml);
-            JournalFile.archiveFinishedPlan(file.toString(), console.err());
+            Files.writeString(temporary, plan.yaml());
+            Optional<PlanFileHistory.PreviousPlan> previous = PlanFileHistory.preserve(file.toString(), plan.id());
             AtomicFile.move(temporary, file);
             isFileWritten = true;
+            return previous;
         } finally {
             Files.deleteIfExists(temporary);
         }

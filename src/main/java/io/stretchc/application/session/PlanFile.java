@@ -85,15 +85,34 @@ public final class PlanFile {
         } catch (IOException e) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "the plan " + Messages.quote(file) + " cannot be read: " + e.getMessage()
-                            + ". Name a plan that `stretchc plan` made.");
+                    "cannot read plan " + Messages.quote(file) + ": " + e.getMessage()
+                            + "\n\nTo create a plan, run `stretchc plan TOPOLOGY -o FILE`.");
         }
         if (reading instanceof PlanCodec.Reading.Bad bad) {
-            throw new CommandExitException(ExitCode.INVALID, Messages.quote(file) + ": " + bad.reason());
+            throw new CommandExitException(
+                    ExitCode.INVALID, "cannot read plan " + Messages.quote(file) + "\n\n" + bad.reason());
         }
         if (reading instanceof PlanCodec.Reading.OtherFormat other) {
-            throw new CommandExitException(ExitCode.REFUSED, Messages.quote(file) + ": " + other.reason());
+            throw new CommandExitException(
+                    ExitCode.REFUSED, "cannot read plan " + Messages.quote(file) + "\n\n" + other.reason());
         }
         return (PlanCodec.Reading.Good) reading;
+    }
+
+    /** Returns the default name of the journal of a plan file. */
+    public static String journalPath(String planFile) {
+        return planFile + ".journal.jsonl";
+    }
+
+    /** Returns the id of the plan in a file; empty if the file is missing or is not a valid plan. */
+    static Optional<String> findId(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return Optional.empty();
+        }
+        try (InputStream in = InputFile.open(file)) {
+            return new PlanCodec().read(in, MAX_BYTES) instanceof PlanCodec.Reading.Good good
+                    ? Optional.of(good.id())
+                    : Optional.empty();
+        }
     }
 }

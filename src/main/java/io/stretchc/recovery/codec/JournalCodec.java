@@ -29,7 +29,7 @@ public final class JournalCodec {
     private static final String CHECKSUM_KEY = ",\"sum\":\"";
     private static final int CHECKSUM_BYTES = 8;
     private static final String DAMAGED_JOURNAL_REMEDY =
-            "Restore the file as it was, or check with `stretchc status` what was done, and make a new plan.";
+            "Restore the original journal. If you cannot, check the cluster with `stretchc status` and create a new plan.";
 
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT, "event");
 
@@ -104,13 +104,13 @@ public final class JournalCodec {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (lines.isTruncated()) {
                     if (!couldStartEntry(line, number)) {
-                        return damaged(Defect.NOT_A_JOURNAL, number, "it does not begin like one");
+                        return damaged(Defect.NOT_A_JOURNAL, number, "it is not a journal entry");
                     }
                     break;
                 }
                 ObjectNode fields = MAPPER.parseObject(line);
                 if (fields.path("n").intValue() != number) {
-                    return damaged(Defect.OUT_OF_ORDER, number, "it has the number " + fields.get("n"));
+                    return damaged(Defect.OUT_OF_ORDER, number, "its entry number is " + fields.get("n"));
                 }
                 JsonNode format = fields.path("format");
                 if (number == 1 && format.isInt() && format.intValue() != FORMAT) {
@@ -118,11 +118,14 @@ public final class JournalCodec {
                 }
                 Entry entry = MAPPER.read(fields, Entry.class);
                 if ((number == 1) != (entry instanceof Entry.Opened)) {
-                    return damaged(Defect.OUT_OF_ORDER, number, "a journal has `opened` once, at its beginning");
+                    return damaged(
+                            Defect.OUT_OF_ORDER, number, "`opened` must be the first entry, and occur only once");
                 }
                 if (!hasValidChecksum(previousLine, line)) {
                     return damaged(
-                            Defect.EDITED, number, "this line or the one before it was changed after it was written");
+                            Defect.EDITED,
+                            number,
+                            "the checksum does not match, so this line or the previous one was edited");
                 }
                 entries.add(entry);
                 previousLine = line + "\n";
@@ -145,19 +148,15 @@ public final class JournalCodec {
 
     private static Reading damaged(Defect defect, int line, String problem) {
         return new Reading.Bad(
-                defect,
-                line,
-                "Line " + line + " does not belong into a journal of `stretchc apply`: " + problem + ".",
-                DAMAGED_JOURNAL_REMEDY);
+                defect, line, "Line " + line + " of the journal is invalid: " + problem + ".", DAMAGED_JOURNAL_REMEDY);
     }
 
     private static Reading otherFormat(int format) {
         return new Reading.Bad(
                 Defect.OTHER_FORMAT,
                 /* line= */ 1,
-                "It is of format " + format + ", which " + (format < FORMAT ? "an older" : "a newer")
-                        + " stretchc wrote; this stretchc reads format " + FORMAT + ".",
-                "Continue that run with the stretchc that began it, or, if it is given up, move the journal away or"
-                        + " name another with `--journal`.");
+                (format < FORMAT ? "An older" : "A newer") + " stretchc wrote this journal in format " + format
+                        + "; this version reads format " + FORMAT + ".",
+                "Resume the apply with the version that started it. To abandon it, name another journal with `--journal`.");
     }
 }

@@ -135,7 +135,7 @@ public final class PlanCodec {
             return decode(in, limit);
         } catch (InvalidPlanException e) {
             return new Reading.Bad(
-                    "This is not a valid plan: " + e.getMessage() + ". Make a new one with `stretchc plan`.");
+                    "The file is not a valid plan: " + e.getMessage() + ". Create a new plan with `stretchc plan`.");
         }
     }
 
@@ -150,7 +150,7 @@ public final class PlanCodec {
         try {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (lines.isEmpty() && !line.startsWith(TITLE)) {
-                    throw new InvalidPlanException(Defect.NOT_A_PLAN, "it does not begin like a plan");
+                    throw new InvalidPlanException(Defect.NOT_A_PLAN, "the plan header is missing");
                 }
                 if (lines.size() == 1) {
                     format = format(line).orElse(FORMAT);
@@ -179,8 +179,7 @@ public final class PlanCodec {
             String id = Sha256.prefixedHex(bodyDigest);
             boolean contentMatches = format == FORMAT ? id.equals(id(plan)) : hasSameContent(tree, plan);
             if (reader.isTruncated() || !contentMatches || !header(format, id).equals(headerOf(lines))) {
-                throw new InvalidPlanException(
-                        Defect.EDITED, "it was changed after it was made: the id no longer matches its content");
+                throw new InvalidPlanException(Defect.EDITED, "it was edited, so its ID no longer matches its content");
             }
             return new Reading.Good(plan, id);
         } catch (FormatException e) {
@@ -197,14 +196,13 @@ public final class PlanCodec {
         var ids = new TreeSet<String>();
         for (Step step : plan.steps()) {
             if (!ids.add(step.id().text())) {
-                throw new FormatException("two steps have the same id");
+                throw new FormatException("two steps have the same ID");
             }
             for (String command : step.byHand().commands()) {
                 if (ShellWord.splitLine(command)
                         .filter(w -> w.get(0).equals("nats"))
                         .isEmpty()) {
-                    throw new FormatException(
-                            "`commands` contains an entry that is not a command of the nats CLI with every word quoted");
+                    throw new FormatException("an entry of `commands` is not a correctly quoted `nats` command");
                 }
             }
         }
@@ -228,10 +226,9 @@ public final class PlanCodec {
     }
 
     private static Reading otherFormat(int format) {
-        return new Reading.OtherFormat("This plan is of format " + format
-                + ", which a newer stretchc wrote; this stretchc reads format " + FORMAT
-                + ". Run the same `stretchc plan` command again. If this plan was applied in part, finish it"
-                + " with the stretchc that made it, or write the new plan to another file: it continues from"
-                + " the state that the cluster is in.");
+        return new Reading.OtherFormat("A newer stretchc created this plan in format " + format
+                + "; this version reads formats up to " + FORMAT
+                + ". If the plan is partly applied, finish it with the version that created it. Otherwise, run"
+                + " `stretchc plan` again.");
     }
 }

@@ -40,14 +40,12 @@ class SchemaTest {
                 "id",
                 text(
                         "^sha256:[0-9a-f]{64}$",
-                        "Hash of the YAML text below this line. Approvals are bound to it; a file that does not match"
-                                + " its hash was changed."));
+                        "Hash of the YAML text below this line. An approval names this ID. A file that does not match it is rejected."));
         var schema = schema(
                 "urn:stretchc:plan:1",
                 "Plan",
-                "The ordered steps of a scenario, as stretchc plan makes them from a topology and a snapshot. The file"
-                        + " is canonical: the same plan always has the same bytes, and a file in any other form is"
-                        + " refused. The JSON of stretchc show has the same keys.");
+                "A plan that stretchc plan creates from a topology and a snapshot. The file is canonical: the same plan always has"
+                        + " the same bytes, and a file in any other form is rejected. stretchc show --format json has the same keys.");
         schema.putAll(object(Plan.class, head, Map.of()));
         schema.put("definitions", definitions);
 

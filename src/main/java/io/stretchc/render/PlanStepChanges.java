@@ -1,0 +1,301 @@
+package io.stretchc.render;
+
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.AttestLost;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
+import io.stretchc.recovery.steps.ClusterAction.CopyStores;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
+import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
+import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.NameLists;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.CreateStream;
+import io.stretchc.recovery.steps.StreamAction.EditStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
+import io.stretchc.recovery.steps.StreamAction.RecreateStream;
+import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
+import io.stretchc.recovery.steps.StreamAction.RestoreStream;
+import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
+import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UpgradeServer;
+import io.stretchc.render.PlanChange.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Returns the changes that one step makes. A step that only checks or waits makes none. */
+record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<PlanChange>> {
+    private static final String NOT_SET = "(not set)";
+    private static final String REMOVE_FROM_META_GROUP = "remove from the meta group";
+
+    @Override
+    public List<PlanChange> preflightCheck(PreflightCheck action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> attestLost(AttestLost action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> copyStores(CopyStores action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> startServer(StartServer action) {
+        String server = subject(action.role(), action.server());
+        String start = "start in site " + action.site();
+        return action.blank()
+                ? change(Kind.ADD, server, start + " with an empty store")
+                : change(Kind.CHANGE, server, start + " with its existing store");
+    }
+
+    @Override
+    public List<PlanChange> stopServer(StopServer action) {
+        return change(Kind.DELETE, subject(action.role(), action.server()), "stop permanently");
+    }
+
+    @Override
+    public List<PlanChange> restartServer(RestartServer action) {
+        return change(Kind.RESTART, subject(action.role(), action.server()), "restart");
+    }
+
+    @Override
+    public List<PlanChange> upgradeServer(UpgradeServer action) {
+        return change(
+                Kind.RESTART,
+                subject(action.role(), action.server()),
+                transition("version", action.from(), action.to()) + " (restart)");
+    }
+
+    @Override
+    public List<PlanChange> retagServer(RetagServer action) {
+        return change(
+                Kind.CHANGE, subject(Role.SERVER, action.server()), "set tags to " + join(action.tags()) + " (reload)");
+    }
+
+    @Override
+    public List<PlanChange> configureServer(ConfigureServer action) {
+        var details = new ArrayList<String>();
+        plan.scenario().observed().stream()
+                .filter(configuration -> configuration.server().equals(action.server()))
+                .flatMap(configuration -> configuration.changes().stream())
+                .forEach(change -> details.add(describe(change)));
+        if (details.isEmpty()) {
+            details.add("deploy the new configuration");
+        }
+        details.set(0, details.get(0) + (action.restart() ? " (restart)" : " (reload)"));
+        Kind kind = action.restart() ? Kind.RESTART : Kind.CHANGE;
+        return List.of(new PlanChange(kind, subject(Role.SERVER, action.server()), details));
+    }
+
+    @Override
+    public List<PlanChange> awaitMetaLeader(AwaitMetaLeader action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> awaitMembers(AwaitMembers action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> awaitNaturalQuorum(AwaitNaturalQuorum action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> rescueQuorum(RescueQuorum action) {
+        return change(Kind.CHANGE, "meta group", "lower the quorum to " + action.quorum() + " for 5 minutes");
+    }
+
+    /** The action records no role. If the plan also stops the server, that step has it. */
+    @Override
+    public List<PlanChange> removePeer(RemovePeer action) {
+        Role role = plan.steps().stream()
+                .map(Step::action)
+                .filter(other -> action.server().equals(other.stoppedServer()))
+                .flatMap(stop -> Stream.ofNullable(stop.role()))
+                .findFirst()
+                .orElse(Role.SERVER);
+        return change(Kind.DELETE, subject(role, action.server()), REMOVE_FROM_META_GROUP);
+    }
+
+    @Override
+    public List<PlanChange> removePeerId(RemovePeerId action) {
+        return change(Kind.DELETE, "peer " + action.peerId(), REMOVE_FROM_META_GROUP);
+    }
+
+    @Override
+    public List<PlanChange> moveMetaLeader(MoveMetaLeader action) {
+        return moveLeader("meta leader", action.preferredLeaders());
+    }
+
+    @Override
+    public List<PlanChange> moveStream(MoveStream action) {
+        String detail = findPrecondition(StreamTagged.class)
+                .map(old -> transition("placement", join(old.tags()), join(action.tags())))
+                .orElse("set placement to " + join(action.tags()));
+        return change(Kind.CHANGE, subject(action.stream()), detail);
+    }
+
+    @Override
+    public List<PlanChange> scaleStream(ScaleStream action) {
+        String detail = findPrecondition(StreamScaled.class)
+                .map(old -> transition("replicas", old.replicas(), action.replicas()))
+                .orElse("scale to " + Messages.formatCount(action.replicas(), "replica"));
+        return change(Kind.CHANGE, subject(action.stream()), detail);
+    }
+
+    @Override
+    public List<PlanChange> createStream(CreateStream action) {
+        return change(
+                Kind.ADD,
+                subject(action.stream()),
+                "replicas: " + action.replicas() + ", placement: " + join(action.tags()));
+    }
+
+    /** Plans of earlier versions record only the names of the settings. */
+    @Override
+    public List<PlanChange> editStream(EditStream action) {
+        List<String> details = action.settingChanges().stream()
+                .flatMap(change -> change.details().stream())
+                .map(PlanStepChanges::describe)
+                .toList();
+        return details.isEmpty()
+                ? change(Kind.CHANGE, subject(action.stream()), "update " + join(action.settings()))
+                : List.of(new PlanChange(Kind.CHANGE, subject(action.stream()), details));
+    }
+
+    @Override
+    public List<PlanChange> awaitStream(AwaitStream action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> recreateStream(RecreateStream action) {
+        return change(Kind.REPLACE, subject(action.stream()), "recreate EMPTY, placement: " + join(action.tags()));
+    }
+
+    @Override
+    public List<PlanChange> restoreStream(RestoreStream action) {
+        return change(
+                Kind.REPLACE,
+                subject(action.stream()),
+                "restore from backup " + action.backup().path() + ", placement: " + join(action.tags()));
+    }
+
+    @Override
+    public List<PlanChange> moveStreamLeader(MoveStreamLeader action) {
+        return moveLeader(leaderOf(action.stream()), action.preferredLeaders());
+    }
+
+    @Override
+    public List<PlanChange> removeStreamPeer(RemoveStreamPeer action) {
+        return change(
+                Kind.CHANGE,
+                subject(action.stream()),
+                "move the replica off " + action.removedStreamPeer().label());
+    }
+
+    @Override
+    public List<PlanChange> resumeSourcing(ResumeSourcing action) {
+        return action.sourcingStreams().stream()
+                .map(stream -> new PlanChange(
+                        Kind.MOVE_LEADER, leaderOf(stream), List.of("step down, to resume mirroring or sourcing")))
+                .toList();
+    }
+
+    @Override
+    public List<PlanChange> verifyCluster(VerifyCluster action) {
+        return List.of();
+    }
+
+    /** Only a change of the topology records the value that a move or a scaling replaces. */
+    private <T extends Condition> Optional<T> findPrecondition(Class<T> kind) {
+        return step.before().stream().filter(kind::isInstance).map(kind::cast).findFirst();
+    }
+
+    private static String describe(ReportedChange change) {
+        if (change.before().isEmpty() && change.after().isEmpty()) {
+            return "update " + change.setting();
+        }
+        return transition(change.setting(), orNotSet(change.before()), orNotSet(change.after()));
+    }
+
+    private static String describe(SettingChange change) {
+        String before = Messages.sanitize(change.formatValue(change.before()));
+        String after = Messages.sanitize(change.formatValue(change.after()));
+        // The values of a changed list are only the items that it loses and gains.
+        boolean mayBeList = change.how() == SettingChange.How.CHANGED;
+        if (mayBeList && before.isEmpty()) {
+            return change.name() + (after.isEmpty() ? ": reorder" : ": add " + after);
+        }
+        if (mayBeList && after.isEmpty()) {
+            return change.name() + ": remove " + before;
+        }
+        return transition(change.name(), orNotSet(before), orNotSet(after));
+    }
+
+    private static String transition(String setting, Object before, Object after) {
+        return setting + ": " + before + " -> " + after;
+    }
+
+    private static String orNotSet(String value) {
+        return value.isEmpty() ? NOT_SET : value;
+    }
+
+    private static String join(List<String> values) {
+        return values.isEmpty() ? "(none)" : String.join(", ", values);
+    }
+
+    private static List<PlanChange> moveLeader(String leader, List<ServerName> candidates) {
+        String destination = (candidates.size() == 1 ? "" : "one of ") + NameLists.joinAll(candidates);
+        return change(Kind.MOVE_LEADER, leader, "move to " + destination);
+    }
+
+    private static List<PlanChange> change(Kind kind, String subject, String detail) {
+        return List.of(new PlanChange(kind, subject, List.of(detail)));
+    }
+
+    private static String subject(Role role, ServerName server) {
+        return switch (role) {
+            case SERVER, REPLACEMENT -> "server " + server;
+            case ARBITER -> "arbiter " + server;
+            case STAND_IN -> "stand-in for " + server;
+        };
+    }
+
+    private static String subject(StreamId stream) {
+        return "stream " + stream.path();
+    }
+
+    private static String leaderOf(StreamId stream) {
+        return "leader of " + stream.path();
+    }
+}
