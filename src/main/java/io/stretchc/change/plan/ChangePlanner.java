@@ -134,7 +134,7 @@ public final class ChangePlanner {
         Optional<String> unchecked = baseline.describeUnchecked(planned);
         if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo) {
             return resultOf(
-                    new PlanResult.NothingToDo("No difference from the topology was found. " + unchecked.get()));
+                    new PlanResult.NothingToDo("No differences from the topology were found. " + unchecked.get()));
         }
         if (result instanceof PlanResult.Planned) {
             unchecked.ifPresent(notices::add);
@@ -198,9 +198,9 @@ public final class ChangePlanner {
     private void noteManualChanges(ResolvedTopology previous) {
         List<ServerName> leafServers = comparison.changedLeafServers(previous, target);
         if (!leafServers.isEmpty()) {
-            notices.add("The plan does not change " + Messages.quoteAll(leafServers)
-                    + ", which are servers of leaf clusters. Give them their new configurations one at a time:"
-                    + " `stretchc diff` says which of them restart.");
+            notices.add(Messages.format("""
+                Leaf cluster servers are not in this plan: %s. Deploy their new configurations manually, one at
+                a time. `stretchc diff` shows which of them need a restart.""", leafServers));
         }
         Warning.ofNewSecretFiles(previous.backbone(), target.backbone())
                 .map(Warning::text)
@@ -216,13 +216,13 @@ public final class ChangePlanner {
             return Optional.empty();
         }
         String site = DisplayedArgument.quote(FailureScope.encode(removed).text());
-        String them = removed.size() == 1 ? "it" : "them";
-        return Optional.of(Refusal.of(Refusal.Reason.UNFINISHED, """
-                %s [was|were] removed from the meta group, probably by a recovery. Old stores may have messages that no
-                other server has.
 
-                Do not start %s by hand. Bring %s back with `stretchc plan restore --site %s TOPOLOGY`, or remove %s from the
-                topology.""", removed, them, them, site, them));
+        return Optional.of(Refusal.of(Refusal.Reason.UNFINISHED, """
+                %s [was|were] removed from the meta group, probably by a failover. The old stores may have
+                messages that no other server has, so do not start these servers manually.
+
+                To rebuild them, run `stretchc plan restore --site %s TOPOLOGY`. If they are no longer needed,
+                remove them from the topology.""", removed, site));
     }
 
     private Differences findDifferences(PreviousConfiguration previous, ChangeScope scope, ServerBaseline baseline) {
@@ -242,9 +242,9 @@ public final class ChangePlanner {
         }
         List<ServerName> absent = absentServers(target);
         if (!absent.isEmpty()) {
-            notices.add(
-                    Messages.quoteAll(absent) + " will start with empty stores, as new servers. If a recovery gave them"
-                            + " up, do not apply this plan: `stretchc plan restore` brings them back.");
+            notices.add(Messages.format("""
+                %s will be added as [a new server with an empty store|new servers with empty stores]. If a
+                failover removed [it|them], do not apply this plan: use `stretchc plan restore` instead.""", absent));
         }
         noteManualStops(scope.filter(undeclaredServers()));
         return new Differences(comparison.servers(snapshot, target), List.of(), List.of(), List.of());
@@ -287,9 +287,9 @@ public final class ChangePlanner {
     /** Lifecycle commands cannot stop a server whose host no topology names. */
     private void noteManualStops(List<ServerName> leaving) {
         if (!leaving.isEmpty() && target.source().lifecycle().kind() == Lifecycle.Kind.COMMAND) {
-            notices.add("The topology does not say how to reach " + Messages.quoteAll(leaving)
-                    + ". A person will have to stop " + (leaving.size() == 1 ? "it" : "them")
-                    + ", unless you name the topology before: plan again with `--from OLD`.");
+            notices.add(Messages.format("""
+                Stopping %s will be a manual step, because the topology no longer has [its host|their hosts]. To
+                automate it, pass the previous topology with `--from OLD`.""", leaving));
         }
     }
 
@@ -337,9 +337,9 @@ public final class ChangePlanner {
     }
 
     private static String describeAddressConflict(ServerName server, ServerName former) {
-        return Messages.quote(server) + " has the address of " + Messages.quote(former)
-                + ", which runs until its streams have moved. Give " + Messages.quote(server)
-                + " other ports or another host, and plan again.";
+        return Messages.format("""
+                New server `%s` has the same address as `%s`, which must keep running until its streams have
+                moved. Give `%s` other ports or another host.""", server, former, server);
     }
 
     private Scenario.Converge buildScenario(

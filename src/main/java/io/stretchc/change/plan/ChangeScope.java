@@ -40,9 +40,9 @@ public final class ChangeScope {
             addStream(new StreamId(target.substring(0, slash), target.substring(slash + 1)), snapshot, topology);
         } else {
             unknownTargets.add(Refusal.of(Refusal.Reason.UNKNOWN_SERVER, """
-                    Neither the topology nor the cluster has a server or site `%s`.
+                Unknown target `%s`. Neither the topology nor the cluster has such a server or site.
 
-                    Name a server, a site, or a stream as ACCOUNT/STREAM.""", target));
+                Pass a server, a site, or a stream as ACCOUNT/STREAM.""", target));
         }
     }
 
@@ -53,9 +53,9 @@ public final class ChangeScope {
             streams.add(stream);
         } else {
             unknownTargets.add(Refusal.of(Refusal.Reason.UNKNOWN_STREAM, """
-                    Neither the topology nor the cluster has a stream `%s` in the account `%s`.
+                Unknown stream `%s`. It is in neither the topology nor the cluster.
 
-                    Check the spelling.""", stream.name(), stream.account()));
+                Check the spelling of the account and the stream.""", stream));
         }
     }
 

@@ -30,7 +30,7 @@ public final class DrainPlanner {
                 return new PlanResult.Refused(List.of(new Refusal(
                         Refusal.Reason.UNKNOWN_SERVER,
                         "The topology has no server or site " + Messages.quote(name) + ".",
-                        "Name servers or sites, joined by commas.")));
+                        "Pass a comma-separated list of servers or sites.")));
             }
             servers.addAll(named);
         }

@@ -194,12 +194,11 @@ final class ServerBaseline {
 
     private void noteMismatches(String from) {
         onEarlierRevision.forEach((revision, servers) -> notices.add(Messages.format("""
-                %s last loaded [its|their] configuration before `%s` was committed. The plan starts from `%s`
-                there.""", servers, from, revision)));
+                %s last loaded [its|their] configuration before `%s` was committed. The plan uses `%s` as the
+                baseline there.""", servers, from, revision)));
         if (!contradicting.isEmpty()) {
             notices.add(Messages.format("""
-                    %s [does|do] not run `%s`. The plan starts from the configuration that is running
-                    there.""", contradicting, from));
+                %s [is|are] not running `%s`. The plan uses the live configuration as the baseline there.""", contradicting, from));
         }
     }
 
@@ -219,12 +218,11 @@ final class ServerBaseline {
         }
         boolean hasDigests = servers.stream().allMatch(server -> server.now().configDigest() != null);
         String cause = hasDigests
-                ? "Their digest could not be compared: that needs every variable and included file of the configuration."
-                : "nats-server reports a digest of its configuration only from 2.11 on.";
+                ? "Comparing the configuration digest needs all of its variables and included files."
+                : "nats-server reports a configuration digest only from version 2.11.";
         List<ServerName> names = servers.stream().map(ServerState::name).toList();
         return Optional.of(Messages.format("""
-                Not checked on %s: users, permissions, secrets and other settings that a server does not report.
-                %s""", names, cause));
+                Not checked on %s: users, permissions, secrets and other settings that servers do not report. %s""", names, cause));
     }
 
     /** Returns what these servers run now, which {@code apply} checks before it replaces their configurations. */

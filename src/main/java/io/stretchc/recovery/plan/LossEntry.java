@@ -6,6 +6,7 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,16 @@ public record LossEntry(
 
         @JsonProperty("deleted") @Stored(optional = true) @Nullable
         Deletion deleted) {
+    /**
+     * Orders the loss report: streams without a surviving replica, other streams with messages at risk, and then the
+     * rest. Within each group, the stream with the most messages at risk comes first.
+     */
+    public static final Comparator<LossEntry> LARGEST_FIRST = Comparator.comparing(
+                    (LossEntry loss) -> !loss.impact.hasNoSurvivor())
+            .thenComparing(loss -> loss.impact.keepsAllMessages())
+            .thenComparing(LossEntry::affectedMessages, Comparator.reverseOrder())
+            .thenComparing(LossEntry::id);
+
     /** An entry for a stream of which the plan itself deletes no message. */
     public LossEntry(
             String account,
@@ -67,14 +78,23 @@ public record LossEntry(
         return new StreamId(account, stream);
     }
 
+    private long affectedMessages() {
+        if (deleted != null) {
+            return deleted.messages();
+        }
+        return backup == null ? messages : backup.messages();
+    }
+
     public LossEntry withReason(String reason) {
         return with(reason, backup);
     }
 
     /** Returns this entry for the case that the plan restores the stream from a backup. */
     public LossEntry restoredFrom(Backup found) {
-        String back = "No copy is left. It comes back from " + found.describe();
-        return with(back + "; what was acknowledged after that is lost.", found);
+        return with(
+                "Messages acknowledged after the backup are lost. No replica survives, so the stream is restored from "
+                        + found.describe() + ".",
+                found);
     }
 
     private LossEntry with(String reason, @Nullable Backup from) {

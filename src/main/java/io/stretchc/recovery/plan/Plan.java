@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the oldest running version, for which the plan was created
  * @param topology the topology that it was created from
  * @param snapshot the fingerprint of the snapshot that it was created from, which covers only stable state
- * @param losses the loss report for streams, ordered by account and name
+ * @param losses the loss report for streams, the largest loss first; earlier versions ordered it by name
  * @param consumers the loss report for consumers, ordered by account and stream
  * @param pointOfNoReturn the first irreversible step; null if there is none
  * @param warnings what the operator must know before approving the plan
@@ -63,6 +63,11 @@ public record Plan(
     public static String shortId(String id) {
         String digits = id.substring(id.indexOf(':') + 1);
         return digits.substring(0, Math.min(SHORT_ID_LENGTH, digits.length()));
+    }
+
+    /** Returns the headline. For a change of the topology, it says what changes. Names are not escaped. */
+    public String title() {
+        return PlanTitle.of(this);
     }
 
     /** Returns whether this step is the point of no return. */

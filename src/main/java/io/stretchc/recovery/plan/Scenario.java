@@ -22,8 +22,13 @@ import org.jspecify.annotations.Nullable;
  * detect that it is stale. {@link Planner} has one method for each kind.
  */
 public sealed interface Scenario {
-    /** Returns a headline such as {@code Bridge the absence of us}. Names are not escaped. */
+    /** Returns a headline such as {@code Fail over from site us (permanently lost)}. Names are not escaped. */
     String title();
+
+    /** Returns the headline with other words for the {@link #site}, which may be the name of a single server. */
+    default String titleFor(String scope) {
+        return title();
+    }
 
     /** Returns the name of this kind of scenario on the command line and in files. */
     default String word() {
@@ -128,7 +133,12 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.format("Recover without %s, which is gone for good", site);
+            return titleFor(NameLists.describeScope(site));
+        }
+
+        @Override
+        public String titleFor(String scope) {
+            return "Fail over from " + scope + " (permanently lost)";
         }
 
         @Override
@@ -147,7 +157,12 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.format("Bridge the absence of %s", site);
+            return titleFor(NameLists.describeScope(site));
+        }
+
+        @Override
+        public String titleFor(String scope) {
+            return "Temporary failover from " + scope;
         }
 
         @Override
@@ -179,7 +194,13 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return "Restore " + site + (sameNames ? " under its old names" : " under new names");
+            return titleFor(NameLists.describeScope(site));
+        }
+
+        @Override
+        public String titleFor(String scope) {
+            return "Fail back: rebuild " + scope
+                    + (sameNames ? " with the original server names" : " with new server names");
         }
 
         /**
@@ -207,7 +228,12 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.format("Bring %s back with its data", site);
+            return titleFor(NameLists.describeScope(site));
+        }
+
+        @Override
+        public String titleFor(String scope) {
+            return "Rejoin " + scope + " with existing data";
         }
 
         @Override
@@ -232,8 +258,8 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return "Readmit " + NameLists.joinAll(servers)
-                    + (keepStores ? " with their old stores" : " with empty stores");
+            return "Rejoin " + NameLists.joinAll(servers) + " to the meta group"
+                    + (keepStores ? " (existing data)" : " (empty store)");
         }
 
         @Override
@@ -267,7 +293,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return "Replace " + server + (by == null ? "" : " by " + by);
+            return "Replace server " + server + (by == null ? "" : " with " + by) + " (permanently lost)";
         }
 
         @Override
@@ -296,7 +322,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return "Remove every trace of former servers";
+            return "Remove stale peers";
         }
 
         @Override
@@ -327,7 +353,9 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return undo ? "Bring home the streams that fell back" : "Let streams fall back to servers that are alive";
+            return undo
+                    ? "Move streams back from their fallback placement"
+                    : "Re-replicate under-replicated streams on other servers";
         }
 
         @Override
@@ -341,7 +369,7 @@ public sealed interface Scenario {
     record Home() implements Scenario {
         @Override
         public String title() {
-            return "Bring streams and leaders home";
+            return "Move streams and leaders to their preferred placement";
         }
 
         @Override
@@ -355,7 +383,7 @@ public sealed interface Scenario {
     record Refill() implements Scenario {
         @Override
         public String title() {
-            return "Fill streams again from their fullest copy";
+            return "Rebuild streams from their most complete replica";
         }
 
         @Override
@@ -381,7 +409,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.format("Upgrade all servers to nats-server %s", to);
+            return Messages.format("Rolling upgrade to nats-server %s", to);
         }
 
         @Override
@@ -494,8 +522,8 @@ public sealed interface Scenario {
         @Override
         public String title() {
             return partial()
-                    ? "Change a part of the cluster to what the topology declares"
-                    : "Change the cluster to what the topology declares";
+                    ? "Apply the topology to selected servers and streams"
+                    : "Apply the topology to the cluster";
         }
 
         @Override
@@ -519,7 +547,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.format("Evacuate %s", NameLists.joinAll(servers));
+            return Messages.format("Drain %s for maintenance", NameLists.joinAll(servers));
         }
 
         @Override

@@ -1,6 +1,9 @@
 package io.stretchc.recovery.plan;
 
-/** What a {@link PlanWarning} is about. Plan files do not store it. */
+/**
+ * What a {@link PlanWarning} is about. Plan files do not store it. A warning must be specific to its plan, and tell the
+ * operator what to do; what holds for every plan belongs in the manual.
+ */
 public enum WarningKind {
     // What the plan does to data
 
@@ -53,8 +56,7 @@ public enum WarningKind {
     MANUAL_FAILBACK_NEEDED,
     /** Replicas move within their placement, and may end up in one site. */
     REPLICAS_NOT_MOVED_BACK,
-    /** Streams have their only replica on a survivor. */
-    SINGLE_REPLICA_SURVIVES,
+
     /** A move fails unless other streams leave its destination first. */
     STORAGE_MAY_BE_INSUFFICIENT,
     /** The moves copy a gigabyte or more. */
@@ -116,8 +118,7 @@ public enum WarningKind {
     OLD_STORES_REQUIRED,
     /** What a stream acknowledges during the plan is discarded. */
     WRITERS_MUST_STOP,
-    /** Stand-ins can discard the data of a survivor that stops. */
-    SURVIVORS_MUST_KEEP_RUNNING,
+
     /** Servers and streams of a site that is away must stay as they are. */
     NO_CHANGES_UNTIL_SITE_RETURNS,
     /** Servers and streams must not be changed by hand while the plan runs. */
@@ -133,18 +134,11 @@ public enum WarningKind {
 
     // What to expect
 
-    /** The meta group refuses a joining server if its name was removed recently. */
-    ADMISSION_MAY_BE_DELAYED,
     /** A server that was named for readmission needs none. */
     ALREADY_MEMBER,
     /** Servers have tags that the topology does not give them when the plan is done. */
     TEMPORARY_TAGS,
-    /** {@code apply} stops if it finds a lost stream that the loss report lacks. */
-    APPLY_STOPS_FOR_UNREPORTED_LOSS,
-    /** {@code apply} may make calls beyond the steps if one stalls. */
-    POSSIBLE_REPAIRS,
-    /** Logs, snapshots and journals still mention purged servers. */
-    HARMLESS_TRACES_REMAIN,
+
     /** The warning comes from a finished {@link Plan}, which has only its text. */
     UNCLASSIFIED
 }

@@ -5,6 +5,7 @@ import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.simulate.Node.State;
 import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
 import io.stretchc.recovery.simulate.Outcome.Done;
@@ -70,7 +71,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             if (node != null && node.site() != null && action.lostSites().contains(node.site())) {
                 return refused(
                         ViolationCause.LOST_SERVER_RESPONDS,
-                        name + " of site " + node.site() + " answers, although the site was called lost");
+                        name + " of site " + node.site() + " is up, although the site was declared lost");
             }
         }
         return new Done(world);
@@ -86,7 +87,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         for (ServerName name : action.serversToCopy()) {
             if (!world.reachableServers().contains(name)) {
                 return refused(
-                        ViolationCause.SERVER_UNAVAILABLE, name + " does not answer, so its store cannot be reached");
+                        ViolationCause.SERVER_UNAVAILABLE, name + " is unreachable, so its store cannot be backed up");
             }
         }
         return new Done(world);
@@ -104,9 +105,9 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             return new Stuck(
                     world,
                     ViolationCause.META_ELECTION_FAILS,
-                    "no leader of the meta group can be elected on " + world.version() + ": it takes " + meta.quorum()
-                            + " of " + meta.size() + " votes, and those of " + world.reachableServers()
-                            + " do not make them");
+                    "the meta group cannot elect a leader on " + world.version() + ": it needs " + meta.quorum()
+                            + " of " + meta.size() + " votes, and only " + Messages.quoteAll(world.reachableServers())
+                            + " can vote");
         }
         return new Done(elected);
     }
@@ -125,9 +126,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         for (ServerName server : action.awaitedMembers()) {
             if (!meta.peers().contains(server) || !elected.reachableServers().contains(server)) {
                 return new Stuck(
-                        world,
-                        ViolationCause.NOT_A_META_PEER,
-                        server + " is not a member of the meta group that answers");
+                        world, ViolationCause.NOT_A_META_PEER, server + " is not a reachable peer of the meta group");
             }
         }
         return world.meta().leader() == null ? new Done(elected) : new AlreadyDone(world);
@@ -152,12 +151,14 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         if (world.generation() != Generation.RESCUE) {
             return refused(
                     ViolationCause.RESCUE_UNSUPPORTED,
-                    "servers of " + world.version() + " do not know META.RESCUE (503/10039)");
+                    "nats-server " + world.version() + " does not support META.RESCUE (503/10039)");
         }
         if (meta.leader() != null) {
             return meta.wasRescued()
                     ? new AlreadyDone(world)
-                    : refused(ViolationCause.RESCUE_REJECTED, "a leader is known, so no rescue is applied (400/10224)");
+                    : refused(
+                            ViolationCause.RESCUE_REJECTED,
+                            "META.RESCUE is rejected while a leader is known (400/10224)");
         }
         if (action.quorum() < 1 || action.quorum() > meta.quorum()) {
             return refused(
@@ -237,7 +238,8 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                 .<Outcome>map(s -> new Done(world.with(meta.withLeader(s))))
                 .orElseGet(() -> refused(
                         ViolationCause.NO_PREFERRED_LEADER,
-                        "no replacement peer connected of " + action.preferredLeaders() + " (400/10005)"));
+                        "none of " + Messages.quoteAll(action.preferredLeaders())
+                                + " can become the meta leader (400/10005)"));
     }
 
     @Override
@@ -290,12 +292,11 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                     ? new AlreadyDone(world)
                     : refused(
                             ViolationCause.SERVER_ALREADY_RUNS,
-                            name + " runs already, and a server of the same name is the same member");
+                            name + " is already running, and two servers with one name are the same peer");
         }
         boolean wasRemoved = world.removed().contains(name);
         if (wasRemoved && !isRemovalForgotten(action.role())) {
-            return refused(
-                    ViolationCause.NAME_NOT_ADMITTED, name + " was removed, and is not admitted again under that name");
+            return refused(ViolationCause.NAME_NOT_ADMITTED, name + " was removed, and cannot rejoin under that name");
         }
         State state = world.meta().size() == 0 ? State.PLAIN : State.UP;
         World started = world.withStartedServer(
@@ -334,7 +335,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         ServerName name = action.server();
         Node node = findJetStreamServer(name, action.role());
         if (node == null) {
-            return refused(ViolationCause.SERVER_UNAVAILABLE, name + " is not a server that takes part in JetStream");
+            return refused(ViolationCause.SERVER_UNAVAILABLE, name + " is not a JetStream server");
         }
         return world.forgetful().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
     }
@@ -344,9 +345,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public Outcome upgradeServer(UpgradeServer action) {
         Node node = findJetStreamServer(action.server(), action.role());
         if (node == null) {
-            return refused(
-                    ViolationCause.SERVER_UNAVAILABLE,
-                    action.server() + " is not a server that takes part in JetStream");
+            return refused(ViolationCause.SERVER_UNAVAILABLE, action.server() + " is not a JetStream server");
         }
         return node.state() != State.DOWN && node.version().equals(action.to())
                 ? new AlreadyDone(world)
@@ -429,9 +428,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     }
 
     private Outcome refusedReload(ServerName server) {
-        return refused(
-                ViolationCause.SERVER_UNAVAILABLE,
-                server + " does not run, so that its configuration cannot be reloaded");
+        return refused(ViolationCause.SERVER_UNAVAILABLE, server + " is not running, so it cannot be reloaded");
     }
 
     @Override
@@ -448,7 +445,6 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     }
 
     private Outcome refusedWithoutLeader() {
-        return refused(
-                ViolationCause.NO_META_LEADER, "the meta group has no leader, so the call is not answered (503/10008)");
+        return refused(ViolationCause.NO_META_LEADER, "the meta group has no leader, so the request fails (503/10008)");
     }
 }

@@ -59,8 +59,7 @@ final class EndStateCheck extends SafetyCheck {
             if (action.is(PREVENTS_REJOIN)) {
                 report(
                         ViolationCause.FAILOVER_NOT_REVERSIBLE,
-                        action.describe() + " cannot be undone when site " + trace.lostSite()
-                                + " returns with its data");
+                        action.describe() + " prevents site " + trace.lostSite() + " from rejoining with its data");
             }
         }
     }
@@ -77,7 +76,7 @@ final class EndStateCheck extends SafetyCheck {
                 report(
                         ViolationCause.STREAM_NO_LONGER_WRITABLE,
                         stream.id(),
-                        stream.id() + " accepted writes at the beginning, but does not at the end");
+                        stream.id() + " accepts writes before the plan, but not after it");
             }
         }
     }
@@ -90,17 +89,17 @@ final class EndStateCheck extends SafetyCheck {
         boolean isPeer = end.meta().peers().contains(server);
         boolean isMissing = goal != ServerGoal.GONE && !isPeer;
         if (isMissing && trace.start().meta().peers().contains(server)) {
-            report(ViolationCause.PEER_LOST, server + " was a member of the meta group, but is no longer");
+            report(ViolationCause.PEER_LOST, server + " is no longer a peer of the meta group");
         } else if (isMissing) {
-            report(ViolationCause.PEER_NOT_JOINED, server + " is not a running member of the meta group");
+            report(ViolationCause.PEER_NOT_JOINED, server + " is not a running peer of the meta group");
         } else if (goal == ServerGoal.RUNS
                 && reachable.contains(server)
                 && end.removed().contains(server)) {
-            report(ViolationCause.PEER_NOT_JOINED, server + " is not a running member of the meta group");
+            report(ViolationCause.PEER_NOT_JOINED, server + " is not a running peer of the meta group");
         } else if (goal == ServerGoal.GONE && reachable.contains(server)) {
             report(
                     ViolationCause.LEAVING_SERVER_RUNS,
-                    server + (isPeer ? " is still a member of the meta group" : " still runs"));
+                    server + (isPeer ? " is still a peer of the meta group" : " is still running"));
         }
     }
 
@@ -111,9 +110,7 @@ final class EndStateCheck extends SafetyCheck {
         for (ServerName peer : end.meta().peers()) {
             Role role = roleOf(peer);
             if (!reachable.contains(peer) && expected.servers().get(peer) != ServerGoal.STAYS) {
-                report(
-                        ViolationCause.DEAD_PEER_REMAINS,
-                        peer + " is still a member of the meta group, but does not run");
+                report(ViolationCause.DEAD_PEER_REMAINS, peer + " is down, but still a peer of the meta group");
             }
             if (role != null
                     && role.votesOnly()
@@ -121,14 +118,14 @@ final class EndStateCheck extends SafetyCheck {
                     && !(role == Role.ARBITER && isLastServer)) {
                 report(
                         ViolationCause.STANDBY_REMAINS,
-                        role.title() + " " + peer + " is still a member of the meta group");
+                        role.title() + " " + peer + " is still a peer of the meta group");
             }
         }
         for (Node node : end.nodes().values()) {
             if (node.state() == Node.State.DISABLED && (expected.isLeaving(node.name()) || !wasDisabled(node))) {
                 report(
                         ViolationCause.REMOVED_SERVER_RUNS,
-                        node.name() + " was removed but still runs, with its JetStream disabled");
+                        node.name() + " was removed, but is still running with JetStream disabled");
             }
         }
     }
@@ -156,7 +153,7 @@ final class EndStateCheck extends SafetyCheck {
             report(ViolationCause.DRAINED_SERVER_NEEDED, "the meta group has no quorum without " + drained);
         }
         if (drained.contains(end.meta().leader())) {
-            report(ViolationCause.DRAINED_SERVER_NEEDED, end.meta().leader() + " leads the meta group");
+            report(ViolationCause.DRAINED_SERVER_NEEDED, end.meta().leader() + " is still the meta leader");
         }
         for (StreamGroup stream : end.streams().values()) {
             boolean hasQuorum = stream.canElectLeader(reachable);
@@ -226,7 +223,7 @@ final class EndStateCheck extends SafetyCheck {
                     stream.id() + " does not get " + Messages.formatCount(stream.replicas(), "current replica")
                             + (lacking.isEmpty()
                                     ? ", but " + stream.peers().size()
-                                    : ": " + Messages.quoteAll(lacking) + " would not run, or lack messages"));
+                                    : ": " + Messages.quoteAll(lacking) + " would be down or missing messages"));
         }
     }
 

@@ -34,7 +34,7 @@ final class LossReportCheck extends SafetyCheck {
             if (entry == null && survivingReplicas.size() < Quorum.of(Math.max(1, groupSize(stream)))) {
                 report(
                         ViolationCause.LOSS_NOT_REPORTED,
-                        stream.id() + " lost its majority, but the loss report does not name it");
+                        stream.id() + " lost its quorum, but is not listed as data at risk");
             } else if (entry != null) {
                 checkEntry(stream, survivingReplicas, entry);
             }
@@ -52,8 +52,8 @@ final class LossReportCheck extends SafetyCheck {
                 .max()
                 .orElse(0);
         if (entry.lastSequence() > highestSequence) {
-            reportMismatch("the loss report promises " + stream.id() + " up to " + entry.lastSequence()
-                    + ", but survivors hold it up to " + highestSequence);
+            reportMismatch("the loss report claims " + stream.id() + " up to " + entry.lastSequence()
+                    + ", but the surviving replicas end at " + highestSequence);
         }
     }
 
@@ -76,7 +76,7 @@ final class LossReportCheck extends SafetyCheck {
             Backup restoredFrom = restored.remove(id);
             if (reported != null && !reported.equals(restoredFrom)) {
                 reportMismatch(
-                        "the loss report says that " + id + " comes back from a backup, but no step restores it");
+                        "the loss report says that " + id + " is restored from a backup, but no step restores it");
             }
             if (reported == null && restoredFrom != null) {
                 reportMismatch(id + " is restored from a backup, but the loss report does not say so");

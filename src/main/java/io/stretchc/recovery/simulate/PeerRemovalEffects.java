@@ -23,11 +23,11 @@ record PeerRemovalEffects(World world) {
             return new Refused(
                     world,
                     ViolationCause.NO_META_LEADER,
-                    "the meta group has no leader, so a removal is not answered (503/10008)");
+                    "the meta group has no leader, so the removal fails (503/10008)");
         }
         if (!world.meta().peers().contains(server)) {
             return new Refused(
-                    world, ViolationCause.NOT_A_META_PEER, server + " is not a member of the cluster (400/10044)");
+                    world, ViolationCause.NOT_A_META_PEER, server + " is not a peer of the meta group (400/10044)");
         }
         World after = world.with(world.meta().withoutPeer(server)).removed(server);
         Node node = world.nodes().get(server);

@@ -44,10 +44,7 @@ final class PlacementCheck extends SafetyCheck {
             return;
         }
         if (!isTopologyChange && !uniqueTagOf(before).equals(uniqueTagOf(after))) {
-            reportOnce(
-                    ViolationCause.UNIQUE_TAG_CHANGED,
-                    server.text(),
-                    server + " would have another unique tag than it had");
+            reportOnce(ViolationCause.UNIQUE_TAG_CHANGED, server.text(), server + " would get a different unique tag");
         }
         for (StreamGroup stream :
                 (isTopologyChange ? judged : before()).streams().values()) {
@@ -57,7 +54,7 @@ final class PlacementCheck extends SafetyCheck {
                 reportOnce(
                         ViolationCause.REPLICA_ON_UNMATCHED_SERVER,
                         stream.id(),
-                        stream.id() + " would stay on " + server + ", without its tags");
+                        stream.id() + " would stay on " + server + ", which no longer matches its placement");
             }
         }
     }
@@ -101,7 +98,7 @@ final class PlacementCheck extends SafetyCheck {
                 reportOnce(
                         ViolationCause.WRITES_INTERRUPTED,
                         start.id(),
-                        start.id() + " accepted writes at the beginning, but does not after " + action().describe());
+                        start.id() + " stops accepting writes after " + action().describe());
             }
         }
     }
@@ -118,13 +115,13 @@ final class PlacementCheck extends SafetyCheck {
         long requiredReplicas = Math.min(
                 wanted, start.replicasWithData(trace.start().reachableServers()).size());
         if (current == null || current.replicasWithData(end.reachableServers()).size() < requiredReplicas) {
-            reportOnce(ViolationCause.FEWER_REPLICAS, start.id(), start.id() + " has fewer copies than it had");
+            reportOnce(ViolationCause.FEWER_REPLICAS, start.id(), start.id() + " ends with fewer replicas");
         } else if (countSites(end, current) < countSites(trace.start(), start)
                 && !trace.losses().containsKey(start.id())) {
             reportOnce(
                     ViolationCause.FEWER_SITES,
                     start.id(),
-                    start.id() + " is in fewer sites than it was, but the loss report does not say so");
+                    start.id() + " ends in fewer sites, but the loss report does not say so");
         }
     }
 

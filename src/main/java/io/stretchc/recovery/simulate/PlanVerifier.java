@@ -72,9 +72,8 @@ public final class PlanVerifier {
 
     private static Refusal refusalOf(World start, Plan plan, Violation violation) {
         StatePrecondition cause = findCause(start, plan, violation).orElseThrow();
-        String problem = "The plan to " + Messages.quote(plan.scenario().title())
-                + " could not be carried out to its end: " + Messages.sanitizeSentence(violation.sentence()) + ". "
-                + cause.problem();
+        String problem = cause.problem() + " In a simulation, the plan " + Messages.quote(plan.title()) + " failed: "
+                + Messages.sanitizeSentence(violation.sentence()) + ".";
         return new Refusal(Refusal.Reason.PRECONDITION_UNMET, problem, cause.remedy());
     }
 }

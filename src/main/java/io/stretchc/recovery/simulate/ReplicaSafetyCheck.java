@@ -63,7 +63,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
             report(
                     ViolationCause.MOVE_ABANDONS_REPLICAS,
                     stream.id(),
-                    action.describe() + " gives up copies that are out of reach, but the loss report does not say so");
+                    action.describe() + " discards unreachable replicas, but the loss report does not say so");
         }
     }
 
@@ -75,7 +75,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         if (!isOnlyPeer && world.meta().leader() != null && !world.canElectMetaLeader(others)) {
             report(
                     ViolationCause.RESTART_COSTS_META_QUORUM,
-                    "without " + server + " the meta group has no quorum, while it is restarted");
+                    "the meta group has no quorum while " + server + " restarts");
         }
         for (StreamGroup stream : world.streams().values()) {
             boolean needsOtherPeers =
@@ -83,7 +83,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
             if (needsOtherPeers && stream.leader() != null && !stream.canElectLeader(others)) {
                 report(
                         ViolationCause.RESTART_COSTS_STREAM_QUORUM,
-                        "without " + server + " " + stream.id() + " has no quorum, while it is restarted");
+                        stream.id() + " has no quorum while " + server + " restarts");
             }
         }
     }
@@ -100,8 +100,8 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 .findFirst()
                 .ifPresent(other -> report(
                         ViolationCause.INCOMPATIBLE_VERSIONS,
-                        server + " would run " + newNode.version() + " beside " + other.name() + ", which runs "
-                                + other.version() + ", and these two must not run side by side"));
+                        server + " would run " + newNode.version() + " alongside " + other.name() + ", which runs "
+                                + other.version() + ", and these versions are incompatible"));
     }
 
     /** A replica may be given up only if a quorum of others has its messages, or the loss report names the stream. */
@@ -122,8 +122,8 @@ final class ReplicaSafetyCheck extends SafetyCheck {
             report(
                     ViolationCause.REMOVAL_ABANDONS_REPLICA,
                     stream.id(),
-                    "the removal of " + server + " gives up a copy of " + stream.id() + ", of which " + safeReplicas
-                            + " others are available, but the loss report does not say so");
+                    "the removal of " + server + " discards a replica of " + stream.id() + " with only " + safeReplicas
+                            + " others available, but the loss report does not say so");
         }
     }
 
@@ -139,7 +139,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                     ViolationCause.STREAM_REVIVED_EMPTY,
                     before.id(),
                     "the removal of " + server + " brings " + before.id()
-                            + " back empty, and it accepts writes before the plan creates it anew");
+                            + " back empty, and it accepts writes before the plan recreates it");
         }
     }
 
@@ -156,7 +156,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
             report(
                     ViolationCause.DATA_HOLDER_LEAVES,
                     stream.id(),
-                    action.describe() + " removes a copy of " + stream.id() + " while blank members of it exist");
+                    action.describe() + " removes a replica of " + stream.id() + " while it has empty peers");
         }
     }
 
@@ -170,8 +170,8 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 reportOnce(
                         ViolationCause.EMPTY_LEADER_POSSIBLE,
                         stream.id(),
-                        "blank members can elect an empty leader of " + stream.id()
-                                + " while those that hold its messages are away");
+                        "empty peers can elect a leader of " + stream.id()
+                                + " while the peers with its messages are unreachable");
             }
             StreamGroup start = trace.start().streams().get(stream.id());
             Optional<Replica> fullestAtStart = start == null
@@ -183,9 +183,9 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                 reportOnce(
                         ViolationCause.MESSAGES_LOST,
                         stream.id(),
-                        "a survivor held " + stream.id() + " up to "
+                        "a surviving server had " + stream.id() + " up to "
                                 + fullestAtStart.get().lastSequence() + ", and after "
-                                + action().describe() + " no running server does");
+                                + action().describe() + " no running server has it");
             }
         }
     }

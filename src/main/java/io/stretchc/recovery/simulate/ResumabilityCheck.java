@@ -39,7 +39,7 @@ final class ResumabilityCheck extends SafetyCheck {
                     report(
                             ViolationCause.REPEATED_STEP_FAILS,
                             action().stream(),
-                            "after an interruption behind "
+                            "when the plan is resumed after "
                                     + action().describe() + ", " + action.describe() + " fails: "
                                     + outcome.reason());
                     return;
@@ -53,7 +53,7 @@ final class ResumabilityCheck extends SafetyCheck {
                 report(
                         ViolationCause.RESUMED_PLAN_ENDS_DIFFERENTLY,
                         action().stream(),
-                        "after an interruption behind " + action().describe() + " the plan ends in another state");
+                        "when the plan is resumed after " + action().describe() + ", it ends in a different state");
                 return;
             }
         }

@@ -40,7 +40,7 @@ final class SplitBrainCheck extends SafetyCheck {
             reportOnce(
                     ViolationCause.TWO_REACHABLE_QUORUMS,
                     "meta here",
-                    "two parts of " + reachable + " could each elect a leader of the meta group");
+                    "split-brain: two subsets of " + reachable + " could each elect a leader of the meta group");
         }
         SortedSet<ServerName> partitioned = findPossiblyPartitioned(world);
         if (partitioned.isEmpty()) {
@@ -69,8 +69,8 @@ final class SplitBrainCheck extends SafetyCheck {
 
     private static String describeSplit(
             String group, SortedSet<ServerName> partitioned, SortedSet<ServerName> reachable) {
-        return "if " + partitioned + " are cut off and alive, they can elect a leader of " + group + ", and so can "
-                + reachable;
+        return "split-brain: if " + partitioned + " are partitioned but running, they can elect a leader of " + group
+                + ", and so can " + reachable;
     }
 
     /** Returns the unreachable servers that the operator has not attested to be down. */

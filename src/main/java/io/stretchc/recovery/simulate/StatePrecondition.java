@@ -34,65 +34,69 @@ enum StatePrecondition {
     /** The first step is a census, which changes nothing, so what it violates was violated before the plan. */
     START_IS_SAFE(
             Set.of(HOLDER, SPLIT, UNIQUE),
-            "The cluster is in this state already.",
-            "Start the unreachable servers with their stores, or correct the tags. Then plan again."),
+            "The cluster is already in an unsafe state.",
+            "Start the unreachable servers with their stores, or correct the tags. Then run this" + " command again."),
     STREAM_EXISTS(
             Set.of(WORKS, AFTER, END),
-            "The topology declares this stream, but the cluster does not have it.",
-            "Create the stream, or remove it from the topology. Then plan again."),
+            "A declared stream does not exist in the cluster.",
+            "Create the stream, or remove it from the topology. Then run this command again."),
     STREAM_HAS_A_REPLICA(
             Set.of(WORKS, AFTER, END, EVICTION),
-            "No declared server has a replica of this stream.",
-            "Restore the stream from a backup, or delete it. Then plan again."),
+            "A stream has no replica on any declared server.",
+            "Restore the stream from a backup, or delete it. Then run this command again."),
     PLACEMENT_HAS_ENOUGH_SERVERS(
             Set.of(WORKS, AFTER, END, SAME_END),
-            "Fewer servers match the placement of this stream than it has replicas.",
-            "Give more servers its tags, or lower its number of replicas. Then plan again."),
+            "A stream has more replicas than its placement has servers.",
+            "Give more servers its tags, or scale it down. Then run this command again."),
     STREAM_HAS_ALL_PEERS(
             Set.of(WORKS, AFTER, END),
-            "This stream has fewer peers than replicas.",
-            "Add the missing peers with `stretchc plan fallback TOPOLOGY`,"
-                    + " or lower its number of replicas. Then plan again."),
+            "A stream has fewer peers than replicas.",
+            "Add the missing peers with `stretchc plan fallback TOPOLOGY`, or scale the stream down."
+                    + " Then run this command again."),
     STREAM_IS_NOT_MOVING(
             Set.of(WORKS, AFTER, END),
-            "This stream has more peers than replicas, as it does during a move.",
-            "Plan again when the move has ended: `stretchc status --watch TOPOLOGY` shows it."),
+            "A stream is being moved.",
+            "Wait until `stretchc status --watch TOPOLOGY` shows that the move is complete, then run"
+                    + " this command again."),
     REACHABLE_PEERS_HAVE_A_REPLICA(
             Set.of(END, HOLDER),
-            "A reachable peer of this stream has no replica of it yet.",
-            "Plan again when all its peers are current: `stretchc status --watch TOPOLOGY` shows it."),
+            "A stream has a peer that has not received its replica yet.",
+            "Wait until `stretchc status --watch TOPOLOGY` shows all replicas as current, then run"
+                    + " this command again."),
     /** Applies to a refill, which waits only for the streams that had a leader. */
     STREAM_HAS_A_LEADER(
             Set.of(END),
-            "This stream has no leader.",
-            "Plan again when it has elected one: `stretchc status --watch TOPOLOGY` shows it."),
+            "A stream has no leader.",
+            "Wait until `stretchc status --watch TOPOLOGY` shows a leader, then run this command again."),
     STREAM_PEERS_ARE_META_PEERS(
             Set.of(WORKS, BEFORE, AFTER, RESTART, DATA),
-            "A stream still has a peer that the meta group does not count.",
-            "If that peer has the only replica, back the stream up. Remove the peer from the stream with"
-                    + " `nats stream cluster peer-remove`. Then plan again."),
+            "A stream has a stale peer that is not in the meta group.",
+            "Remove the peer with `nats stream cluster peer-remove`, then run this command again. If"
+                    + " it has the only replica, back up the stream first."),
     RUNNING_SERVERS_ARE_META_PEERS(
             Set.of(WORKS, BEFORE, SPLIT, LEADER_OFF, SAME_END, END),
-            "A server runs with JetStream that the meta group does not count.",
-            "Wait until it has joined, or stop it. Then plan again."),
+            "A running JetStream server is not in the meta group.",
+            "Wait until it has joined, or stop it. Then run this command again."),
     META_GROUP_SIZE_MATCHES_ITS_PEERS(
             Set.of(WORKS, BEFORE, AFTER, END, SPLIT),
-            "The size of the meta group is not the number of its known peers.",
-            "Plan again in 20 s. If this stays, compare `nats server report jetstream` with the topology."),
+            "The size of the meta group does not match its known peers.",
+            "Run this command again in 20 s. If the mismatch remains, compare `nats server report"
+                    + " jetstream` with the topology."),
     /** Applies to the scenarios that neither start nor give up a declared server. */
     DECLARED_META_PEERS_ARE_REACHABLE(
             Set.of(WORKS, END),
             "A declared peer of the meta group is unreachable.",
-            "Start it, or declare it lost: `stretchc status TOPOLOGY` says how. Then plan again."),
+            "Start it, then run this command again. `stretchc status TOPOLOGY` shows which peer it is."),
     /** Applies to a refill, which removes no standby server but must end without one. */
     NO_STANDBY_IS_A_META_PEER(
             Set.of(END),
             "An arbiter or stand-in is a peer of the meta group.",
-            "Remove it with `nats server raft peer-remove`, and stop it. Then plan again."),
+            "Remove it with `nats server raft peer-remove` and stop it. Then run this command again."),
     QUORUMS_TOLERATE_A_RESTART(
             Set.of(BEFORE, RESTART),
-            "The meta group or a stream has no peer to spare.",
-            "Start the unreachable peers and wait until they are current, or add a server. Then plan again.");
+            "A restart would cost the meta group or a stream its quorum.",
+            "Start the unreachable peers and wait until they are current, or add a server. Then run"
+                    + " this command again.");
 
     private final Set<SafetyRule> affectedRules;
     private final String problem;

@@ -53,7 +53,7 @@ final class StepConditionCheck extends SafetyCheck {
                     step,
                     step.before(),
                     after,
-                    "can never begin again after an interruption");
+                    "can never resume after an interruption");
         }
         reportUnmet(ViolationCause.STEP_NEVER_ENDS, step, step.after(), after, "never ends");
         checkEffectIsObservable(step, before, after);
@@ -77,16 +77,14 @@ final class StepConditionCheck extends SafetyCheck {
         }
         if (unmet(step, step.after(), before, DeadPeerStatus.STILL_CURRENT).isEmpty()
                 && !snapshotOf(before.settled()).equals(snapshotOf(after))) {
-            report(
-                    ViolationCause.STEP_SKIPPED,
-                    phrase + " would be skipped: the conditions after it already hold before it");
+            report(ViolationCause.STEP_SKIPPED, phrase + " would be skipped: its postconditions already hold");
         }
         for (Map.Entry<Failure, World> failure :
                 worldsWithoutEffect(step.action(), before, after).entrySet()) {
             if (unmet(step, step.after(), failure.getValue()).isEmpty()) {
                 report(
                         failure.getKey().cause(),
-                        "the conditions after " + phrase + " do not show its effect: they also hold "
+                        "the postconditions of " + phrase + " do not show its effect: they also hold "
                                 + failure.getKey().clause());
             }
         }
@@ -108,7 +106,7 @@ final class StepConditionCheck extends SafetyCheck {
             Node node = after.nodes().get(server);
             if (node != null) {
                 failure.put(
-                        new Failure(ViolationCause.ACCEPTS_UNREACHABLE_SERVER, "if " + server + " does not answer"),
+                        new Failure(ViolationCause.ACCEPTS_UNREACHABLE_SERVER, "if " + server + " is unreachable"),
                         after.with(node.withState(Node.State.DOWN)));
             }
         }
@@ -118,7 +116,7 @@ final class StepConditionCheck extends SafetyCheck {
                     .forEach(n -> failure.put(
                             new Failure(
                                     ViolationCause.ACCEPTS_LOST_SERVER,
-                                    "if " + n.name() + " of site " + site + " answers"),
+                                    "if " + n.name() + " of site " + site + " is up"),
                             after.withStartedServer(n.withState(Node.State.UP))));
         }
         if (stream != null && (action.is(WAITS) || action.is(RECREATES_STREAM))) {

@@ -52,8 +52,9 @@ final class StepOrderCheck extends SafetyCheck {
             report(
                     ViolationCause.NO_CENSUS,
                     trace.lostSite() == null
-                            ? "the plan does not start with a census"
-                            : "the plan does not start with a census that calls site " + trace.lostSite() + " lost");
+                            ? "the plan does not start with a preflight check"
+                            : "the plan does not start with a preflight check that declares site " + trace.lostSite()
+                                    + " lost");
         }
     }
 
@@ -62,8 +63,8 @@ final class StepOrderCheck extends SafetyCheck {
         if (site != null && !world.attested().contains(site) && forcesQuorum(action, world)) {
             report(
                     ViolationCause.SITE_NOT_ATTESTED,
-                    "nobody has attested that site " + site + " is gone, but " + action.describe()
-                            + " relies on that: if the site is only cut off, both sides go on");
+                    "the operator has not confirmed that site " + site + " is down, but " + action.describe()
+                            + " relies on that: a partition would cause split-brain");
         }
     }
 
@@ -102,7 +103,7 @@ final class StepOrderCheck extends SafetyCheck {
             if (id != null && action.is(WAITS)) {
                 if (action.unavailableReplicas() > countUnreachablePeers(id, world)) {
                     reportTooEarly(
-                            ViolationCause.WAIT_SKIPS_LIVE_PEERS, action, "it skips members that run, or do not exist");
+                            ViolationCause.WAIT_SKIPS_LIVE_PEERS, action, "it skips peers that are up or do not exist");
                 } else if (action.unavailableReplicas() > 0 && moving.contains(id)) {
                     awaitingRemoval.add(id);
                 } else if (action.unavailableReplicas() == 0) {
@@ -135,7 +136,7 @@ final class StepOrderCheck extends SafetyCheck {
                     reportTooEarly(
                             ViolationCause.META_CHANGE_DURING_MOVE,
                             action,
-                            "the move of " + open.first() + " was not waited for");
+                            "the move of " + open.first() + " is not confirmed yet");
                 }
                 if (isElectionUnconfirmed && !action.is(ADDS_VOTES)) {
                     reportTooEarly(
@@ -193,8 +194,7 @@ final class StepOrderCheck extends SafetyCheck {
                 && (metaLeaderCandidates.isEmpty() || metaLeaderCandidates.contains(leaving))) {
             report(
                     ViolationCause.LEAVING_SERVER_MAY_LEAD,
-                    action.describe()
-                            + " may hit the leader of the meta group, which was not moved to another server before");
+                    action.describe() + " may affect the meta leader, which was not moved away first");
         }
     }
 
@@ -208,7 +208,7 @@ final class StepOrderCheck extends SafetyCheck {
                 && !trace.expected().isLeaving(node.name())) {
             report(
                     ViolationCause.REMOVES_STAYING_SERVER,
-                    action.describe() + " removes a server that is to stay a member");
+                    action.describe() + " removes a server that must stay a peer");
         }
     }
 

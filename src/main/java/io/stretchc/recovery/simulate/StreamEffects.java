@@ -32,8 +32,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         List<String> tags = Tag.normalizeAll(wanted);
         if (world.meta().leader() == null) {
             return refused(
-                    ViolationCause.NO_META_LEADER,
-                    "the meta group has no leader, so the update is not answered (503/10008)");
+                    ViolationCause.NO_META_LEADER, "the meta group has no leader, so the update fails (503/10008)");
         }
         List<ServerName> target = world.choosePeers(stream.peers().keySet(), tags, stream.replicas());
         boolean isPlaced = tags.equals(stream.tags())
@@ -51,7 +50,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (!hasQuorum && stream.replicasWithData(reachable).isEmpty()) {
             return stuck(
                     ViolationCause.STREAM_WITHOUT_QUORUM,
-                    stream.id() + " has no copy left, so an update of it is never answered");
+                    stream.id() + " has no surviving replica, so it cannot be updated");
         }
         if (stream.change() == PeerChange.STUCK) {
             return refused(
@@ -63,12 +62,12 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                     stored,
                     ViolationCause.UPDATE_BEFORE_REMOVALS,
                     stream.id() + " has no quorum, and " + world.version()
-                            + " does not answer an update before the dead members are removed");
+                            + " cannot update it until the lost peers are removed");
         }
         if (target.size() < stream.replicas()) {
             return refused(
                     ViolationCause.NO_SUITABLE_PEERS,
-                    "no suitable peers for the placement " + tags + " of " + stream.id() + ": it takes "
+                    "no suitable peers for the placement " + tags + " of " + stream.id() + ": it needs "
                             + stream.replicas() + ", and there are " + target + " (400/10005)");
         }
         var peers = new TreeMap<>(stream.peers());
@@ -88,16 +87,13 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         }
         if (world.meta().leader() == null) {
             return refused(
-                    ViolationCause.NO_META_LEADER,
-                    "the meta group has no leader, so the update is not answered (503/10008)");
+                    ViolationCause.NO_META_LEADER, "the meta group has no leader, so the update fails (503/10008)");
         }
         boolean hasQuorum = stream.canElectLeader(reachable);
         if (!hasQuorum
                 && (stream.replicasWithData(reachable).isEmpty()
                         || ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version()))) {
-            return stuck(
-                    ViolationCause.STREAM_WITHOUT_QUORUM,
-                    stream.id() + " has no quorum, so an update of it is not answered");
+            return stuck(ViolationCause.STREAM_WITHOUT_QUORUM, stream.id() + " has no quorum, so it cannot be updated");
         }
         var remaining = new ArrayList<ServerName>();
         stream.peers().keySet().stream()
@@ -132,8 +128,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         }
         if (world.meta().leader() == null) {
             return refused(
-                    ViolationCause.NO_META_LEADER,
-                    "the meta group has no leader, so the removal is not answered (503/10008)");
+                    ViolationCause.NO_META_LEADER, "the meta group has no leader, so the removal fails (503/10008)");
         }
         if (stream.change() == PeerChange.STUCK) {
             return refused(
@@ -141,7 +136,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         }
         if (!stream.canElectLeader(reachable)) {
             return stuck(
-                    ViolationCause.STREAM_WITHOUT_QUORUM, stream.id() + " has no quorum, so no member can leave it");
+                    ViolationCause.STREAM_WITHOUT_QUORUM, stream.id() + " has no quorum, so no peer can be removed");
         }
         var remaining = new TreeSet<>(stream.peers().keySet());
         remaining.remove(server);
@@ -154,7 +149,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                     world.with(stream.withoutPeer(server, stream.change()).withLeader(null)),
                     ViolationCause.NO_SUITABLE_PEERS,
                     "no other server has the tags " + stream.tags() + " of " + stream.id() + ": 503/10075, and "
-                            + world.version() + " removes the member all the same");
+                            + world.version() + " removes the peer anyway");
         }
         if (added.isEmpty()) {
             return refused(
@@ -169,13 +164,12 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
     /** Waits for a leader and enough current replicas. The peers that a move has replaced leave. */
     Outcome await(int replicas) {
         if (stream.change() == PeerChange.STUCK) {
-            return stuck(
-                    ViolationCause.STREAM_STUCK, stream.id() + " stays as it is: no update of it is answered any more");
+            return stuck(ViolationCause.STREAM_STUCK, stream.id() + " is stuck, and accepts no more updates");
         }
         if (!stream.canElectLeader(reachable)) {
             return stuck(
                     ViolationCause.STREAM_WITHOUT_QUORUM,
-                    stream.id() + " elects no leader: that needs " + stream.quorum() + " of "
+                    stream.id() + " cannot elect a leader: it needs " + stream.quorum() + " of "
                             + stream.peers().keySet());
         }
         var peers = new TreeMap<ServerName, Replica>(stream.peers());
@@ -244,7 +238,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (stream.replicasWithData(reachable).values().stream().anyMatch(c -> c.lastSequence() > 0)) {
             return refused(
                     ViolationCause.RESTORE_OVER_MESSAGES,
-                    stream.id() + " is held by a running server, and a backup must not replace it");
+                    stream.id() + " has messages on a running server, which a backup must not overwrite");
         }
         return new StreamEffects(world, stream.withReplicas(replicas), reachable).recreate(wanted, lastSequence);
     }

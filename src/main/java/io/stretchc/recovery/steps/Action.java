@@ -61,7 +61,7 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
 
     /** Returns the title in a form that fits into a sentence. */
     default String describe() {
-        return "the step `" + title() + "`";
+        return "step `" + title() + "`";
     }
 
     /** Returns advice for a timeout of the step, as sentences with a leading space, or an empty string. */

@@ -28,8 +28,7 @@ public record Backup(
         @JsonProperty("last_sequence") long lastSequence) {
     /** Describes the backup as part of a sentence. */
     public String describe() {
-        return "the backup " + (takenAt.isEmpty() ? "" : "of " + takenAt + " ") + "in "
-                + Messages.quote(path) + ": " + Messages.formatCount(messages, "message")
-                + " up to sequence " + lastSequence;
+        return "backup " + Messages.quote(path) + " (" + (takenAt.isEmpty() ? "" : "taken " + takenAt + ", ")
+                + Messages.formatCount(messages, "message") + ", last sequence " + lastSequence + ")";
     }
 }

@@ -35,7 +35,7 @@ public sealed interface ClusterAction extends Action {
             @JsonProperty("lost") @Stored(mayBeEmpty = true) List<SiteName> lostSites) implements ClusterAction {
         @Override
         public String title() {
-            return "Count the servers that answer";
+            return "Preflight check";
         }
 
         @Override
@@ -62,7 +62,7 @@ public sealed interface ClusterAction extends Action {
     record AttestLost(@JsonProperty("site") SiteName site) implements ClusterAction {
         @Override
         public String title() {
-            return "Attest that " + site + " is dead or fenced";
+            return "Confirm that the unreachable servers are down or fenced";
         }
 
         @Override
@@ -91,7 +91,7 @@ public sealed interface ClusterAction extends Action {
     record CopyStores(@JsonProperty("servers") List<ServerName> serversToCopy) implements ClusterAction {
         @Override
         public String title() {
-            return "Copy the stores of " + NameLists.joinAll(serversToCopy);
+            return "Back up the JetStream store of " + NameLists.joinAll(serversToCopy);
         }
 
         @Override
@@ -120,7 +120,7 @@ public sealed interface ClusterAction extends Action {
     record AwaitMetaLeader() implements ClusterAction {
         @Override
         public String title() {
-            return "Wait for a meta leader";
+            return "Wait for the election of a meta leader";
         }
 
         @Override
@@ -144,7 +144,7 @@ public sealed interface ClusterAction extends Action {
     record AwaitMembers(@JsonProperty("servers") List<ServerName> awaitedMembers) implements ClusterAction {
         @Override
         public String title() {
-            return "Wait until " + awaitedMembers.size() + " servers are current members of the meta group";
+            return "Wait until " + awaitedMembers.size() + " servers are current peers of the meta group";
         }
 
         @Override
@@ -164,7 +164,7 @@ public sealed interface ClusterAction extends Action {
 
         @Override
         public String hint() {
-            return " A server that answers but is not listed is admitted after a restart (seen on 2.10.27).";
+            return " If a server is up but not listed as a peer, restart it (seen on 2.10.27).";
         }
     }
 
@@ -175,7 +175,7 @@ public sealed interface ClusterAction extends Action {
     record AwaitNaturalQuorum() implements ClusterAction {
         @Override
         public String title() {
-            return "Wait until the rescue has ended";
+            return "Wait until the lowered quorum (META.RESCUE) expires";
         }
 
         @Override
@@ -226,7 +226,7 @@ public sealed interface ClusterAction extends Action {
     record RemovePeer(@JsonProperty("server") ServerName server) implements ClusterAction {
         @Override
         public String title() {
-            return "Remove " + server + " from the meta group";
+            return "Remove peer " + server + " from the meta group";
         }
 
         @Override
@@ -255,7 +255,7 @@ public sealed interface ClusterAction extends Action {
     record RemovePeerId(@JsonProperty("peer") String peerId) implements ClusterAction {
         @Override
         public String title() {
-            return "Remove the nameless peer " + peerId + " from the meta group";
+            return "Remove unnamed peer " + peerId + " from the meta group";
         }
 
         @Override
@@ -315,7 +315,7 @@ public sealed interface ClusterAction extends Action {
     record VerifyCluster(@JsonProperty("without") @Nullable SiteName site) implements ClusterAction {
         @Override
         public String title() {
-            return site == null ? "Verify the cluster" : "Verify the cluster without " + site;
+            return site == null ? "Verify the cluster" : "Verify the cluster after the failover";
         }
 
         @Override

@@ -52,7 +52,7 @@ public record ConfigureServer(
 
     @Override
     public String title() {
-        return "Give the server " + server + " its new configuration, by a " + (restart ? "restart" : "reload");
+        return (restart ? "Restart" : "Reload") + " server " + server + " with its new configuration";
     }
 
     @Override
@@ -78,7 +78,8 @@ public record ConfigureServer(
     public String hint() {
         return restart
                 ? ""
-                : " If it was told to reload, it has refused the new configuration: its answer, or its log, says why.";
+                : " If the reload was requested, the server rejected the new configuration. Its response or"
+                        + " its log has the reason.";
     }
 
     @Override

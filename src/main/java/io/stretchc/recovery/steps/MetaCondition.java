@@ -35,7 +35,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String describe() {
-            return "one server claims to be the meta leader, and enough members answer to follow it";
+            return "the meta group has one leader and a quorum";
         }
 
         @Override
@@ -93,7 +93,7 @@ public sealed interface MetaCondition extends Condition {
         @Override
         public String describeFor(List<ServerName> subset) {
             return Messages.format(
-                    "%s [has|have] saved all decisions of the meta group, which takes up to a minute", subset);
+                    "%s [has|have] persisted the Raft log of the meta group (takes up to a minute)", subset);
         }
 
         @Override
@@ -118,7 +118,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String describe() {
-            return "no server names a meta leader";
+            return "no server reports a meta leader";
         }
 
         @Override
@@ -142,7 +142,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("the meta leader lists `%s`", server);
+            return Messages.format("`%s` is a peer of the meta group", server);
         }
 
         @Override
@@ -166,7 +166,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.format("%s [is a current member|are current members] of the meta group", subset);
+            return Messages.format("%s [is a current peer|are current peers] of the meta group", subset);
         }
 
         @Override
@@ -215,7 +215,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("the meta leader does not list `%s`", server);
+            return Messages.format("`%s` is not a peer of the meta group", server);
         }
 
         @Override
@@ -234,7 +234,7 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("the meta leader does not list the peer `%s`", peerId);
+            return Messages.format("peer id `%s` is not in the meta group", peerId);
         }
 
         @Override
@@ -261,7 +261,7 @@ public sealed interface MetaCondition extends Condition {
         @Override
         public String describeFor(List<ServerName> subset) {
             return Messages.format(
-                    "the meta leader reports %s as offline, which takes up to four minutes after a crash", subset);
+                    "the meta leader reports %s as offline (takes up to four minutes after a crash)", subset);
         }
 
         @Override
@@ -311,7 +311,7 @@ public sealed interface MetaCondition extends Condition {
             List<String> consumers = RestartSafety.of(snapshot, server).findBlockingConsumers();
             return consumers.isEmpty()
                     ? describe()
-                    : describe() + ", and so does the consumer " + Messages.quote(consumers.get(0));
+                    : describe() + ", and so does consumer " + Messages.quote(consumers.get(0));
         }
 
         /**
@@ -325,7 +325,7 @@ public sealed interface MetaCondition extends Condition {
         @Override
         public String describe() {
             return Messages.format(
-                    "the meta group and every stream with three replicas or more keep a current majority without `%s`",
+                    "the meta group and every stream with three or more replicas keep their quorum without `%s`",
                     server);
         }
 

@@ -1,7 +1,11 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Joins names for titles and sentences, without escaping them. */
@@ -18,8 +22,19 @@ public final class NameLists {
         return names.stream().map(ServerName::text).collect(Collectors.joining(" or "));
     }
 
-    /** Joins tags with commas, or returns {@code no tags}. */
-    static String joinTags(Collection<String> tags) {
-        return tags.isEmpty() ? "no tags" : String.join(", ", tags);
+    /** Names a site, or lists the sites and servers if the failure scope has several. */
+    public static String describeScope(SiteName scope) {
+        List<String> names = FailureScope.decode(scope);
+        return names.size() == 1 ? "site " + scope : String.join(", ", names);
+    }
+
+    /** Names a server with its role. A stand-in has the name of another server, and must not be mistaken for it. */
+    static String describeServer(Role role, ServerName server) {
+        return role.title() + (role == Role.STAND_IN ? " for " : " ") + server;
+    }
+
+    /** Names the placement that has these tags. */
+    static String describePlacement(Collection<String> tags) {
+        return tags.isEmpty() ? "any server" : "placement " + String.join(", ", tags);
     }
 }

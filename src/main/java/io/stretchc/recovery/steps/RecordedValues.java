@@ -63,11 +63,11 @@ public final class RecordedValues {
         String path = StreamId.of(stream).path();
         findContradictedPrecondition(StreamScaled.class, steps, snapshot)
                 .ifPresent(old -> conflicts.add(Messages.format(
-                        "in the stream `%s`, `replicas` is `%s`, but the plan changes it from `%s`",
+                        "in stream `%s`, `replicas` is `%s`, but the plan expects `%s`",
                         path, stream.config().replicas(), old.replicas())));
         findContradictedPrecondition(StreamTagged.class, steps, snapshot)
                 .ifPresent(old -> conflicts.add(Messages.format(
-                        "in the stream `%s`, `placement.tags` is %s, but the plan changes it from %s",
+                        "in stream `%s`, `placement.tags` is %s, but the plan expects %s",
                         path, stream.config().placementTags(), old.tags())));
         return conflicts;
     }

@@ -19,10 +19,11 @@ public final class ReloadInstructions {
     /** The subject of the reload request, with the placeholder for the server id. */
     public static final String REQUEST_SUBJECT = "$SYS.REQ.SERVER." + SERVER_ID + ".RELOAD";
 
-    private static final String ID_LOOKUP_INTRO = ", where " + SERVER_ID + " stands in the first line of ";
+    private static final String ID_LOOKUP_INTRO = ", where " + SERVER_ID + " is on the first line of ";
 
-    /** The part of {@link #byRequest} that says how to find the server id. */
-    private static final Pattern ID_LOOKUP = Pattern.compile(Pattern.quote(ID_LOOKUP_INTRO) + "`[^`]*`");
+    /** The part of {@link #byRequest} that says how to find the server id, in its present and its former wording. */
+    private static final Pattern ID_LOOKUP =
+            Pattern.compile(", where " + SERVER_ID + " (is on|stands in) the first line of `[^`]*`");
 
     /** All of {@link #byRequest}, and the words that join it to the instructions for deploying the file. */
     private static final Pattern RELOAD_REQUEST = Pattern.compile("[;,] then `nats request .*", Pattern.DOTALL);
@@ -38,12 +39,12 @@ public final class ReloadInstructions {
      */
     public static String byRequest(String requestCommand, String infoCommand) {
         return "`" + requestCommand + "`" + ID_LOOKUP_INTRO + "`" + infoCommand
-                + "`. If it answers with an error, put the former file back";
+                + "`. If it returns an error, restore the previous file";
     }
 
     /** Returns the instructions for a version that can only be reloaded by a signal. */
     public static String bySignal() {
-        return "`nats-server --signal reload` on that host. If its log has an error, put the former file back";
+        return "`nats-server --signal reload` on that host. If the log shows an error, restore the" + " previous file";
     }
 
     /** Returns the instructions of a step with the server id filled in, and without the part on how to find it. */

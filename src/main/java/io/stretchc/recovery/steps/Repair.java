@@ -21,27 +21,27 @@ public enum Repair {
      */
     RESTART_SERVER(
             Duration.ofSeconds(30),
-            "a server answers, but does not become a current member",
-            "it is started once more",
-            "start a server once more"),
+            "a server is up, but is not becoming a current peer",
+            "restarting it",
+            "restart a server"),
     /**
      * Elects another stream leader when a replica makes no progress. In a cluster with 2.14.10 servers, a 2.15.3 leader
      * stopped sending to a restarted replica.
      */
     REPLACE_STALLED_LEADER(
             Duration.ofSeconds(5),
-            "a replica gets no more messages from its leader",
-            "another server leads the stream",
-            "elect a leader again"),
+            "a replica has stopped receiving messages from its leader",
+            "electing another stream leader",
+            "trigger a leader election"),
     /**
      * Scales a stream down to its peers and back up. The meta leader does not replace a replica that was removed before
      * it knew of a suitable server (2.12.15).
      */
     RESCALE_STREAM(
             Duration.ofSeconds(15),
-            "a stream lacks replicas, and no server takes the free place",
-            "it is scaled to its members, and back",
-            "scale a stream or consumer, and back"),
+            "a stream is under-replicated, and the meta leader is not adding a replica",
+            "scaling it down and up again",
+            "scale a stream or consumer down and up again"),
     /**
      * Forces elections in a group whose Raft term is lower than the one that the meta leader knows. The group gets no
      * new peer until its term has caught up. This happened after all former peers had lost their disks, one of them
@@ -49,9 +49,9 @@ public enum Repair {
      */
     REELECT_LEADER(
             Duration.ofSeconds(5),
-            "the meta leader refuses the leader of a stream or consumer",
-            "it is elected again",
-            "elect a leader again"),
+            "the meta leader rejects the leader of a stream or consumer",
+            "triggering a leader election",
+            "trigger a leader election"),
     /**
      * Sends the configuration of a leaderless stream again, which tells its peers about each other. The leader of a
      * moving stream can hand over before the new peers know each other. They then count only the votes of former peers,
@@ -59,40 +59,47 @@ public enum Repair {
      */
     RESEND_STREAM_CONFIG(
             Duration.ofSeconds(10),
-            "enough members of a stream answer, and none leads it",
-            "its settings are sent once more, which tells them who its members are",
-            "send the settings of a stream again"),
+            "a stream has a quorum, but no leader",
+            "resending its configuration, which tells its peers about each other",
+            "resend the configuration of a stream"),
     /**
      * Transfers the leadership of a moving stream to one of its new peers. A distant leader always sees the new peers
      * some entries behind, and therefore never drops the former ones.
      */
     TRANSFER_TO_NEW_PEER(
             Duration.ofSeconds(5),
-            "former members stay in the groups of a stream",
-            "one of the new members leads it",
-            "elect a leader again"),
+            "a moved stream still has its former peers",
+            "moving its leader to a new peer",
+            "trigger a leader election"),
     /**
      * Scales a consumer down to one replica and back up. The peers of a consumer that has moved count the former peers
      * again if all of them are killed soon after the move (2.14.10).
      */
     RESCALE_CONSUMER(
             Duration.ofSeconds(30),
-            "enough members of a consumer answer, and none leads it, or it lacks replicas",
-            "it is scaled to one replica, and back",
-            "scale a stream or consumer, and back"),
+            "a consumer has a quorum but no leader, or is under-replicated",
+            "scaling it to one replica and up again",
+            "scale a stream or consumer down and up again"),
     /**
      * Removes a server again. A removed server that keeps running rejoins the meta group after 53 to 301 s (2.15.1).
      */
-    REPEAT_REMOVAL(Duration.ZERO, "a removed server is a member again", "it is removed again", "remove a server again"),
+    REPEAT_REMOVAL(
+            Duration.ZERO,
+            "a removed server has rejoined the meta group",
+            "removing it again",
+            "remove a server again"),
     /** Requests another rescue. A rescue expires after five minutes, on each server separately (2.15). */
     REPEAT_RESCUE(
-            Duration.ofSeconds(2), "the rescue ends too soon", "another one is requested", "request another rescue"),
+            Duration.ofSeconds(2),
+            "the lowered quorum expired too early",
+            "repeating META.RESCUE",
+            "repeat META.RESCUE"),
     /** Repeats a leader transfer that a later election has undone. The winner of an election is random. */
     REPEAT_LEADER_MOVE(
             Duration.ofSeconds(10),
-            "an election has undone the move of a leader",
-            "it is repeated",
-            "elect a leader again");
+            "an election has undone a leader move",
+            "moving the leader again",
+            "trigger a leader election");
 
     private final Duration delay;
     private final String symptom;
@@ -106,7 +113,7 @@ public enum Repair {
         this.announcement = announcement;
     }
 
-    /** Returns the warning of a plan that lists the repairs that its steps may need, or empty if they need none. */
+    /** Returns a sentence that lists the repairs that the steps of a plan may need, or empty if they need none. */
     public static Optional<String> describePossibleRepairs(Collection<Step> steps) {
         List<String> announcements = Arrays.stream(values())
                 .filter(repair -> steps.stream().anyMatch(step -> repair.mayBeNeededBy(step.action())))
@@ -116,8 +123,7 @@ public enum Repair {
         if (announcements.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("Where the cluster stands still, `apply` may do more than these steps: "
-                + String.join("; ", announcements) + ".");
+        return Optional.of("If a step stalls, `apply` may also: " + String.join("; ", announcements) + ".");
     }
 
     /** Returns how long the symptom must last before the repair is made. */

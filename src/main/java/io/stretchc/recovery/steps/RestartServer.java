@@ -18,7 +18,7 @@ public record RestartServer(
         @JsonProperty("role") Role role) implements Action.OnServer {
     @Override
     public String title() {
-        return "Restart the " + role.title() + " " + server + ", with its store";
+        return "Restart " + NameLists.describeServer(role, server);
     }
 
     @Override

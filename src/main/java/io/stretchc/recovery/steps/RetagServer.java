@@ -24,7 +24,7 @@ public record RetagServer(
         @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements Action.OnServer {
     @Override
     public String title() {
-        return "Give the server " + server + " the tags " + NameLists.joinTags(tags) + ", by a reload";
+        return "Reload server " + server + (tags.isEmpty() ? " without tags" : " with tags " + String.join(", ", tags));
     }
 
     @Override

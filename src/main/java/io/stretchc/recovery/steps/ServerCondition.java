@@ -26,7 +26,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.format("no answer from %s", subset);
+            return Messages.format("%s [is|are] unreachable", subset);
         }
 
         @Override
@@ -50,7 +50,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.format("%s [runs|run]", subset);
+            return Messages.format("%s [is|are] running", subset);
         }
 
         @Override
@@ -70,7 +70,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describeFor(List<ServerName> subset) {
-            return Messages.format("%s [answers|answer]", subset);
+            return Messages.format("%s [is|are] up", subset);
         }
 
         @Override
@@ -104,7 +104,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("`%s` was restarted, and answers", server);
+            return Messages.format("`%s` has restarted and is up", server);
         }
 
         @Override
@@ -136,7 +136,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("`%s` has read its configuration again", server);
+            return Messages.format("`%s` has loaded its new configuration", server);
         }
 
         @Override
@@ -165,7 +165,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("`%s` answers, and runs nats-server %s", server, version);
+            return Messages.format("`%s` is up and runs nats-server %s", server, version);
         }
 
         @Override
@@ -188,7 +188,7 @@ public sealed interface ServerCondition extends Condition {
         @Override
         public String describe() {
             return Messages.quote(server)
-                    + (tags.isEmpty() ? " runs without tags" : " runs with the tags " + Messages.quoteAll(tags));
+                    + (tags.isEmpty() ? " has no tags" : " has the tags " + Messages.quoteAll(tags));
         }
 
         @Override
@@ -210,7 +210,7 @@ public sealed interface ServerCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("`%s` answers with its JetStream switched off", server);
+            return Messages.format("`%s` is up with JetStream disabled", server);
         }
 
         @Override

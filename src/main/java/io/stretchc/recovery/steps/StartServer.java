@@ -32,7 +32,16 @@ public record StartServer(
         implements Action.OnServer {
     @Override
     public String title() {
-        return "Start the " + role.title() + " " + server + " in " + site + (blank ? ", with an empty store" : "");
+        return "Start " + NameLists.describeServer(role, server) + " in site " + site + (blank ? " (empty store)" : "");
+    }
+
+    @Override
+    public String hint() {
+        return blank && role != Role.STAND_IN
+                ? " If the server is up but does not join, its name may have been removed from the meta"
+                        + " group earlier. A removed name is rejected for five minutes; up to 2.10.27 and 2.11.1,"
+                        + " until the other servers have restarted."
+                : "";
     }
 
     @Override

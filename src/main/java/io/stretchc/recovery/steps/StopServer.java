@@ -22,7 +22,7 @@ public record StopServer(
         @JsonProperty("role") Role role) implements Action.OnServer {
     @Override
     public String title() {
-        return "Stop the " + role.title() + " " + server + " for good";
+        return "Stop " + NameLists.describeServer(role, server);
     }
 
     @Override

@@ -53,7 +53,7 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public String title() {
-            return "Move " + stream.title() + " to " + NameLists.joinTags(tags);
+            return "Move " + stream.title() + " to " + NameLists.describePlacement(tags);
         }
 
         @Override
@@ -120,7 +120,7 @@ public sealed interface StreamAction extends Action {
             implements StreamAction {
         @Override
         public String title() {
-            return "Create " + stream.title() + " at " + NameLists.joinTags(tags);
+            return "Create " + stream.title() + " on " + NameLists.describePlacement(tags);
         }
 
         @Override
@@ -224,7 +224,7 @@ public sealed interface StreamAction extends Action {
         }
 
         private String prefixWithStream(String text) {
-            return "in the stream " + Messages.quote(stream.path()) + ", " + text;
+            return "in stream " + Messages.quote(stream.path()) + ", " + text;
         }
     }
 
@@ -243,8 +243,8 @@ public sealed interface StreamAction extends Action {
         @Override
         public String title() {
             String state = unavailableReplicas == 0
-                    ? "whole"
-                    : "current on " + (awaitedReplicas - unavailableReplicas) + " of its servers";
+                    ? "fully replicated"
+                    : "current on " + (awaitedReplicas - unavailableReplicas) + " servers";
             return "Wait until " + stream.title() + " is " + state;
         }
 
@@ -270,9 +270,9 @@ public sealed interface StreamAction extends Action {
 
         @Override
         public String hint() {
-            return " A consumer whose only replica was on a lost server can hold the stream up (2.10.27), and its position"
-                    + " is lost: look for consumers without a leader with `nats consumer ls " + stream.name()
-                    + "`, and delete them with `nats consumer rm`; then the stream goes on within seconds.";
+            return " A consumer whose only replica was on a lost server can block the stream (2.10.27). Its"
+                    + " position is already lost. Find consumers without a leader with `nats consumer ls "
+                    + stream.name() + "`, and delete them with `nats consumer rm`.";
         }
     }
 
@@ -285,7 +285,7 @@ public sealed interface StreamAction extends Action {
             @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamAction {
         @Override
         public String title() {
-            return "Create " + stream.title() + " anew, EMPTY, at " + NameLists.joinTags(tags);
+            return "Recreate " + stream.title() + " EMPTY on " + NameLists.describePlacement(tags);
         }
 
         @Override
@@ -330,9 +330,9 @@ public sealed interface StreamAction extends Action {
             implements StreamAction {
         @Override
         public String title() {
-            String taken = backup.takenAt().isEmpty() ? "" : "of " + backup.takenAt() + " ";
-            return "Restore " + stream.title() + " from the backup " + taken + "in " + backup.path() + ", at "
-                    + NameLists.joinTags(tags);
+            String taken = backup.takenAt().isEmpty() ? "" : " (taken " + backup.takenAt() + ")";
+            return "Restore " + stream.title() + " from backup " + backup.path() + taken + " to "
+                    + NameLists.describePlacement(tags);
         }
 
         @Override
@@ -418,8 +418,8 @@ public sealed interface StreamAction extends Action {
             implements StreamAction {
         @Override
         public String title() {
-            String removed = server == null ? "the nameless peer " + peerId : server.text();
-            return "Give " + stream.title() + " another server instead of " + removed;
+            String removed = server == null ? "unnamed peer " + peerId : server.text();
+            return "Replace the replica of " + stream.title() + " on " + removed;
         }
 
         @Override
@@ -462,8 +462,10 @@ public sealed interface StreamAction extends Action {
         @Override
         public String title() {
             return sourcingStreamNames.equals(List.of(stream.name()))
-                    ? "Let " + stream.title() + " copy again"
-                    : "Resume the copying from " + stream.title() + " to " + String.join(", ", sourcingStreamNames);
+                    ? "Reconnect " + stream.title() + " to its origin"
+                    : "Reconnect "
+                            + sourcingStreams().stream().map(StreamId::path).collect(Collectors.joining(", "))
+                            + " to origin " + stream.title();
         }
 
         @Override

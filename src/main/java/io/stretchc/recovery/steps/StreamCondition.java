@@ -65,7 +65,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("`%s` holds the stream `%s` up to sequence %s", server, stream.name(), lastSequence);
+            return Messages.format("`%s` has a replica of `%s` up to sequence %s", server, stream.path(), lastSequence);
         }
 
         @Override
@@ -98,7 +98,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("no server holds a message of the stream `%s`", stream.name());
+            return Messages.format("no server has messages of stream `%s`", stream.path());
         }
 
         @Override
@@ -129,7 +129,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("the stream `%s` has the placement %s", stream.name(), tags);
+            return Messages.format("stream `%s` has the placement tags %s", stream.path(), tags);
         }
 
         @Override
@@ -154,7 +154,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("the stream `%s` is configured with %s [replica|replicas]", stream.name(), replicas);
+            return Messages.format("stream `%s` is configured with %s [replica|replicas]", stream.path(), replicas);
         }
 
         @Override
@@ -199,8 +199,8 @@ public sealed interface StreamCondition extends Condition {
         @Override
         public String describe() {
             return Messages.format("""
-        the stream `%s` has a leader and %s [replica|replicas, all current], up to sequence %s or later,
-        and no durable consumer lacks a leader or a current replica""", stream.name(), replicas, lastSequence);
+                stream `%s` has a leader and %s current [replica|replicas] at sequence %s or later, and its
+                durable consumers are fully replicated""", stream.path(), replicas, lastSequence);
         }
 
         @Override
@@ -249,8 +249,8 @@ public sealed interface StreamCondition extends Condition {
         @Override
         public String describe() {
             return Messages.format("""
-        the stream `%s` has a leader, and %s or more members that answer, all current, up to
-        sequence %s or later""", stream.name(), reachableReplicas, lastSequence);
+                stream `%s` has a leader and at least %s reachable [replica|replicas], all current at sequence
+                %s or later""", stream.path(), reachableReplicas, lastSequence);
         }
 
         @Override
@@ -282,7 +282,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format("the stream `%s` has no replica on %s", stream.name(), servers);
+            return Messages.format("stream `%s` has no replica on %s", stream.path(), servers);
         }
 
         @Override
@@ -313,7 +313,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String describe() {
-            return "the stream " + Messages.quote(stream.name()) + " is led by "
+            return "the leader of stream " + Messages.quote(stream.path()) + " is "
                     + (servers.size() == 1 ? "" : "one of ") + Messages.quoteAll(servers);
         }
 
@@ -343,8 +343,7 @@ public sealed interface StreamCondition extends Condition {
 
         @Override
         public String describe() {
-            return Messages.format(
-                    "neither the stream `%s` nor a consumer of it counts the peer `%s`", stream.name(), peerId);
+            return Messages.format("stream `%s` and its consumers no longer have peer `%s`", stream.path(), peerId);
         }
 
         @Override

@@ -35,8 +35,8 @@ public record UpgradeServer(
 
     @Override
     public String title() {
-        return "Restart the " + role.title() + " " + server + " with nats-server " + to + " instead of " + from
-                + (usesFeatureFlag ? ", and with `js_raft_delete_range` off" : "");
+        return "Upgrade " + NameLists.describeServer(role, server) + " from " + from + " to " + to
+                + (usesFeatureFlag ? " with `js_raft_delete_range` disabled" : "");
     }
 
     @Override

@@ -33,6 +33,7 @@ import io.stretchc.release.Technique;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,10 +184,29 @@ class PlannerTest {
     }
 
     @Test
-    void unaffectedSingleReplicaStreamCausesWarning() {
-        assertThat(Warnings.only(recovery("2.10.27"), WarningKind.SINGLE_REPLICA_SURVIVES))
-                .contains("`APP/r1em`")
-                .containsOnlyOnce("APP/");
+    void failoverWarnsOnlyOfWhatNeedsAttention() {
+        Function<String, List<WarningKind>> warningsOn = version -> Warnings.kinds(LostSite.result(
+                LostSite.of(version).gap("account APP", "no meta leader"), LostSite.RICH, RECOVER, null));
+
+        assertThat(warningsOn.apply("2.15.1"))
+                .containsExactly(WarningKind.STREAMS_UNLISTED, WarningKind.CONSUMERS_UNLISTED);
+        assertThat(warningsOn.apply("2.12.15"))
+                .containsExactly(
+                        WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY,
+                        WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
+                        WarningKind.CONSUMERS_UNLISTED);
+    }
+
+    @Test
+    void lossReportBeginsWithTheLargestLoss() {
+        World world = LostSite.of("2.10.27");
+        var big = new World.Stream("emea_1", "us_1", "us_2");
+        big.leader = null;
+        big.messages.put("emea_1", 500L);
+
+        Plan plan = LostSite.planned(LostSite.result(world.with("orders", big), LostSite.RICH, RECOVER, null));
+
+        assertThat(plan.losses()).extracting(LossEntry::stream).containsSubsequence("orders", "foo", "em2");
     }
 
     @Test
@@ -197,12 +217,12 @@ class PlannerTest {
     }
 
     @Test
-    void largeMovesAreReportedWithVolumeAndDuration() {
+    void largeMovesAreReportedWithTheirVolume() {
         World world = LostSite.of("2.10.27");
         world.stream("foo").messages.put("emea_1", 400_000_000L);
 
         assertThat(Warnings.only(LostSite.result(world, LostSite.RICH, RECOVER, null), WarningKind.LARGE_TRANSFER))
-                .contains("12 GB", "3 min");
+                .contains("12 GB");
     }
 
     @Test
@@ -416,7 +436,7 @@ class PlannerTest {
         PlanResult result = LostSite.result(world, LostSite.RICH, RECOVER, null);
         Plan plan = LostSite.planned(result);
 
-        assertThat(Warnings.only(result, WarningKind.STREAM_REVIVED_EMPTY)).contains("`orders`");
+        assertThat(Warnings.only(result, WarningKind.STREAM_REVIVED_EMPTY)).contains("`APP/orders`");
         GOLDEN.assertMatches(
                 "loss of a stream that removals revive", loss(plan, "orders").reason());
         GOLDEN.assertMatches(
@@ -430,7 +450,7 @@ class PlannerTest {
 
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, RECOVER, null)))
                 .anyMatch(r -> r.reason() == Reason.LAST_REPLICA_AT_RISK
-                        && r.problem().contains("`orders`")
+                        && r.problem().contains("`APP/orders`")
                         && r.remedy().contains("`emea_3`"));
     }
 

@@ -189,7 +189,7 @@ class ScaledStreamsTest {
                 .asString()
                 .contains("--replicas=3 --metadata=stretchc.former_replicas=5 --metadata=stretchc.given_replicas=3");
         assertThat(Warnings.texts(result, WarningKind.STREAM_SCALED_DOWN))
-                .anySatisfy(text -> assertThat(text).containsSubsequence("`five`", "5", "3"));
+                .anySatisfy(text -> assertThat(text).containsSubsequence("`APP/five`", "5", "3"));
     }
 
     /** From 2.15 on its missing replicas come by themselves, and one of them is to lead. */
@@ -266,7 +266,7 @@ class ScaledStreamsTest {
         assertThat(LostSite.refusedFor(
                                 Refusal.Reason.NO_THIRD_REPLICA, LostSite.result(world, World.TOPOLOGY, UPGRADE, null))
                         .problem())
-                .contains("`two`", "`APP`");
+                .contains("`APP/two`");
     }
 
     /** The dead members still count for the quorum, so the meta group needs all remaining ones. */

@@ -17,6 +17,17 @@ class ReloadInstructionsTest {
     }
 
     @Test
+    void wordingOfEarlierVersionsIsRecognised() {
+        String saved = DEPLOY + "; then `nats request $SYS.REQ.SERVER.SERVER_ID.RELOAD`, where SERVER_ID stands in the"
+                + " first line of `nats server info a1`. If it answers with an error, put the former file" + " back";
+
+        assertThat(ReloadInstructions.withServerId(saved, "NABC"))
+                .contains("SERVER.NABC.RELOAD")
+                .doesNotContain("nats server info");
+        assertThat(ReloadInstructions.withoutRequest(saved)).isEqualTo(DEPLOY);
+    }
+
+    @Test
     void instructionsWithoutTheRequestOnlyDeployTheFile() {
         assertThat(ReloadInstructions.withoutRequest(BY_REQUEST)).isEqualTo(DEPLOY);
     }

@@ -22,10 +22,10 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
+import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -113,14 +113,7 @@ public abstract class AbstractScenarioPlanner {
         if (servers.isEmpty()) {
             return;
         }
-        String banDuration = ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(context.version())
-                ? "for five minutes after the removal. The plan then waits until they have passed."
-                : "until its members were restarted. Restart them first, one at a time.";
-        findings.warn(
-                WarningKind.ADMISSION_MAY_BE_DELAYED,
-                "If %s [was|were] removed shortly before, the meta group refuses [its name|their names] %s",
-                ServerModel.names(servers),
-                banDuration);
+
         var members = new ArrayList<>(context.reachableMembers());
         for (ServerModel server : servers) {
             steps.servers()
@@ -139,12 +132,13 @@ public abstract class AbstractScenarioPlanner {
             moves.scale(
                     stream,
                     3,
-                    "It needs both of its replicas to accept writes. While servers restart, it has a third.");
+                    "With two replicas, the stream rejects writes while either server restarts. It gets a"
+                            + " temporary third replica.");
         }
         addRestarts.run();
         for (StreamAssessment stream : twoReplicaStreams) {
             if (placements.homeReplicas(stream) != 3) {
-                moves.scale(stream, 2, "It has the number of replicas that it had.");
+                moves.scale(stream, 2, "Restores the original number of replicas.");
             }
         }
     }
@@ -169,19 +163,18 @@ public abstract class AbstractScenarioPlanner {
         if (servers.stream().anyMatch(server -> context.isRunning(server) && context.isMetaMember(server))) {
             steps.cluster()
                     .moveMetaLeader(context.preferredLeaders(staying), "lead-meta-away")
-                    .addWithReason("A server that leaves must not lead.");
+                    .addWithReason("The meta leader must not be on a server that is being removed.");
         }
         List<Condition> othersAreHealthy =
                 List.of(new MetaLeaderAmong(staying), new JetStreamEnabled(staying), new MetaCurrent(staying));
         for (ServerName server : servers) {
             boolean running = context.isRunning(server);
             if (context.isMetaMember(server)) {
-                String reason = explainRemoval(server)
-                        + " Members are removed one at a time, and each removal is confirmed in the leader's list.";
+                String reason = explainRemoval(server) + " Peers are removed one at a time.";
                 if (running) {
                     steps.cluster()
                             .removeRunningMember(server, othersAreHealthy)
-                            .addWithReason(reason + " Because it runs, its removal switches its JetStream off.");
+                            .addWithReason(reason + " The removal disables JetStream on this server.");
                 } else {
                     steps.cluster().removeDeadMember(server, othersAreHealthy).addWithReason(reason);
                 }
@@ -190,7 +183,7 @@ public abstract class AbstractScenarioPlanner {
             if (running) {
                 steps.servers()
                         .stopPermanently(server, context.roleOf(server))
-                        .addWithReason("It is no longer a member, only a server with routes.");
+                        .addWithReason("The server is no longer a peer of the meta group.");
             }
         }
     }
@@ -198,14 +191,14 @@ public abstract class AbstractScenarioPlanner {
     private String explainRemoval(ServerName server) {
         Role role = context.roleOf(server);
         if (role == Role.ARBITER || context.temporaryVoters().contains(server)) {
-            return "It was needed while servers were away.";
+            return "Its vote was only needed while other servers were down.";
         }
         if (role == Role.STAND_IN) {
-            return "For the group it was the lost server, which is back under another name.";
+            return "This stand-in is no longer needed: the lost server has a replacement.";
         }
         return context.isRunning(server)
-                ? "The topology does not have it, and no stream needs it."
-                : "It does not answer, and counts for the quorum until it is removed.";
+                ? "The server is not in the topology, and no stream needs it."
+                : "The server is unreachable, and counts toward the quorum until it is removed.";
     }
 
     /** Moves the leader of a stream that the plan creates to its preferred site. Any peer may lead a new stream. */
@@ -242,7 +235,7 @@ public abstract class AbstractScenarioPlanner {
         if (outsidePreferredSite > 0 && hasPreferredPeerInAnyCase) {
             steps.streams()
                     .moveLeader(stream, preferred)
-                    .addWithReason("Its placement prefers this site. Leaders move last.");
+                    .addWithReason("The stream's placement prefers this site for its leader.");
         }
     }
 
@@ -253,10 +246,11 @@ public abstract class AbstractScenarioPlanner {
             LeaderScope scope, String strategy, String nothingToDoReason) {
         ProjectedState projected = steps.projected();
         boolean allLeaders = scope == LeaderScope.ALL;
+        boolean onlyEditsStreams = onlyEditsStreams();
         if (allLeaders) {
             awaitStreams(
                     context.streams(stream -> !projected.isInvolved(stream) && stream.hasStuckConsumer(context)),
-                    "A consumer of it has no leader although enough of its members answer, or lacks replicas.");
+                    "A consumer of this stream is under-replicated, or has a quorum but no leader.");
         }
         for (StreamAssessment stream : context.streams()) {
             boolean inScope = projected.isInvolved(stream) || (allLeaders && !stream.isDegraded());
@@ -265,14 +259,29 @@ public abstract class AbstractScenarioPlanner {
             }
         }
         List<ServerName> preferred = context.preferredLeaders(finalHosts());
+        ServerName metaLeader = context.metaLeader();
+        boolean staysInPreferredSite = onlyEditsStreams && metaLeader != null && preferred.contains(metaLeader);
         // A meta group that is shared with connected clusters has no preferred site.
-        if (allLeaders && preferred.size() < finalHosts().size() && !context.sharesMetaGroup()) {
+        if (allLeaders
+                && !staysInPreferredSite
+                && preferred.size() < finalHosts().size()
+                && !context.sharesMetaGroup()) {
             steps.cluster()
                     .moveMetaLeader(preferred, "lead-meta")
-                    .addWithReason("It is the last leader to move, to its preferred site.");
+                    .addWithReason(
+                            "The meta leader belongs in the preferred site. It moves last, because earlier steps can"
+                                    + " trigger elections.");
         }
-        steps.cluster().verify(null).addWithReason("The invariants must hold in a whole cluster.");
+        steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
         return finishIfNeeded(strategy, nothingToDoReason);
+    }
+
+    /** Returns whether the steps so far change only settings of streams, which causes no election in the meta group. */
+    private boolean onlyEditsStreams() {
+        List<Step> changes = steps.sequence().steps().stream()
+                .filter(step -> !step.action().is(CHECKS_REACHABILITY))
+                .toList();
+        return !changes.isEmpty() && changes.stream().allMatch(RecordedValues::isEdit);
     }
 
     /**
@@ -320,11 +329,11 @@ public abstract class AbstractScenarioPlanner {
     }
 
     /** Warns that the plan leaves these streams alone because no reachable server has a replica. */
-    protected final void warnAboutStreamsWithoutSurvivor(List<String> streamNames) {
-        if (!streamNames.isEmpty()) {
+    protected final void warnAboutStreamsWithoutSurvivor(List<String> streamPaths) {
+        if (!streamPaths.isEmpty()) {
             findings.warn(WarningKind.STREAM_NOT_RECOVERED, """
-                    No server has a copy of %s: this plan does not change them. Delete those that are still listed, and restore them
-                    from a backup.""", streamNames);
+                This plan does not recover %s: no replica survives. Delete [it|them] if still listed, then
+                restore [it|them] from a backup.""", streamPaths);
         }
     }
 
@@ -332,6 +341,6 @@ public abstract class AbstractScenarioPlanner {
     protected static String summarize(List<String> sentences) {
         String shown = sentences.stream().limit(MAX_SUMMARIZED_SENTENCES).collect(Collectors.joining(" "));
         int omitted = sentences.size() - MAX_SUMMARIZED_SENTENCES;
-        return omitted > 0 ? shown + " The same holds for " + omitted + " more." : shown;
+        return omitted > 0 ? shown + " Not shown: " + omitted + " more." : shown;
     }
 }

@@ -98,7 +98,7 @@ final class CliCommands {
         if (topLevelNames.isEmpty()) {
             return "";
         }
-        return Messages.format("put %s into OUT/%s, beside `accounts.conf`; then", topLevelNames, cluster.directory())
+        return Messages.format("copy %s to OUT/%s, next to `accounts.conf`; then", topLevelNames, cluster.directory())
                 + " ";
     }
 
@@ -107,7 +107,7 @@ final class CliCommands {
     }
 
     static String describeHost(ServerModel model) {
-        return "in " + model.declaredSite() + ", on the host of " + model.name();
+        return "on the host of " + model.name() + " in site " + model.declaredSite();
     }
 
     static List<String> tagOptions(List<String> tags) {

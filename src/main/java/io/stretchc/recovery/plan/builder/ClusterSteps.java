@@ -53,7 +53,7 @@ public final class ClusterSteps {
     }
 
     public void addPreflightCheck(Collection<ServerName> reachable, Collection<ServerName> unreachable) {
-        addCensus(new PreflightCheck(List.of()), reachable, unreachable, "every server that is left is listed once");
+        addCensus(new PreflightCheck(List.of()), reachable, unreachable, "each running server is listed once");
     }
 
     /**
@@ -69,14 +69,13 @@ public final class ClusterSteps {
                 new PreflightCheck(List.of(site)),
                 context.survivors(),
                 lostServers,
-                "every survivor is listed once, and no server of the lost site");
+                "each surviving server is listed once, and no unreachable server is listed");
         sequence.draft("attest-" + site, new AttestLost(site))
                 .requires(new Unreachable(lostServers))
-                .manually("somebody who can see the site confirms that its servers are " + siteState)
-                .addWithReason(
-                        "From outside, a site that is cut off looks like one that is dead, and the next steps let the"
-                                + " survivors decide without it. If the site is alive, it goes on acknowledging messages, and these are"
-                                + " lost in the end.");
+                .manually("check directly, not through NATS, that the servers are " + siteState)
+                .addWithReason("Failing over from servers that are only partitioned causes split-brain: they keep"
+                        + " acknowledging messages, which are later lost. stretchc cannot tell a partition from an"
+                        + " outage.");
     }
 
     private void addCensus(
@@ -90,23 +89,22 @@ public final class ClusterSteps {
                         List.copyOf(context.serversWithoutJetStream().keySet())))
                 .ensures(new Unreachable(List.copyOf(unreachable)))
                 .manually(expectation, commands.inSystemAccount("server list"), commands.jetStreamReport())
-                .addWithReason("Before anything is done, it must be clear which servers answer.");
+                .addWithReason("Checks that the expected servers are up before any change is made.");
     }
 
     /** Adds a safety copy of the stores that hold the last replicas of streams. */
     public void addStoreCopies(List<ServerName> servers) {
         sequence.draft("copy-stores", new CopyStores(servers))
                 .requires(new JetStreamEnabled(servers))
-                .safe("delete the copies")
-                .manually("copy the store directory of each of these servers while it runs; do not stop it")
-                .addWithReason(
-                        "They hold the only copies of streams that lost their majority, until those streams have moved.");
+                .safe("delete the store backups")
+                .manually("copy the store directory of each of these servers, without stopping the server")
+                .addWithReason("These stores have the last replicas of streams that lost their quorum.");
     }
 
     public StepDraft awaitMetaLeader() {
         return sequence.draft("await-leader", new AwaitMetaLeader())
                 .ensures(new MetaLeaderElected())
-                .manually("one server has a star, and it is one of those that run", commands.jetStreamReport());
+                .manually("one running server is marked as the leader (*)", commands.jetStreamReport());
     }
 
     public StepDraft awaitCurrentMembers(Collection<ServerName> servers) {
@@ -114,7 +112,8 @@ public final class ClusterSteps {
         return sequence.draft("await-members", new AwaitMembers(members))
                 .ensures(new MetaLeaderElected(), new MetaCurrent(members))
                 .manually(
-                        "one server has a star, and all of these are listed as current: " + NameLists.joinAll(members),
+                        "one server is marked as the leader (*), and these are listed as current: "
+                                + NameLists.joinAll(members),
                         commands.jetStreamReport());
     }
 
@@ -126,9 +125,9 @@ public final class ClusterSteps {
                         new Unreachable(context.allNamesInSite()),
                         new NoMetaLeaderKnown())
                 .ensures(new MetaLeaderElected())
-                .disruptive("it ends by itself after five minutes")
+                .disruptive("it expires after five minutes")
                 .manually(
-                        "an answer from each survivor with \"new_quorum\":" + quorum,
+                        "a response from each surviving server with \"new_quorum\":" + quorum,
                         commands.inSystemAccount(
                                 "request --replies=0 --timeout=2s '$JS.API.META.RESCUE'",
                                 "{\"quorum_needed\":" + quorum + "}"));
@@ -138,7 +137,7 @@ public final class ClusterSteps {
         return sequence.draft("await-natural-quorum", new AwaitNaturalQuorum())
                 .ensures(new NaturalQuorum())
                 .timeout(StepTimeouts.RESCUE_EXPIRY_TIMEOUT)
-                .manually("wait until five minutes have passed since the last rescue");
+                .manually("wait until five minutes have passed since the last META.RESCUE request");
     }
 
     /** Removes a running server from the meta group, which disables its JetStream. */
@@ -165,7 +164,7 @@ public final class ClusterSteps {
                 .ensures(new NotMetaPeer(peerId))
                 .irreversible()
                 .manually(
-                        "an answer with \"success\":true, and a report without the peer " + peerId,
+                        "a response with \"success\":true, and a report without peer " + peerId,
                         commands.inSystemAccount(
                                 "request '$JS.API.SERVER.REMOVE'", "{\"peer\":\"\",\"peer_id\":\"" + peerId + "\"}"));
     }
@@ -177,7 +176,7 @@ public final class ClusterSteps {
         StepDraft step = sequence.draft(stepId, new MoveMetaLeader(candidates))
                 .requires(new MetaLeaderElected())
                 .ensures(new MetaLeaderAmong(candidates))
-                .safe("step down again");
+                .safe("move the leader back");
         String stepDown = "server raft step-down -f";
         if (ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(context.version()) && !candidates.isEmpty()) {
             ServerName successor = candidates.get(0);
@@ -186,7 +185,7 @@ public final class ClusterSteps {
                     commands.inSystemAccount(stepDown, "--host=" + successor));
         }
         return step.manually(
-                "repeat it until the meta leader is " + NameLists.joinAlternatives(candidates),
+                "repeat the command until the meta leader is " + NameLists.joinAlternatives(candidates),
                 commands.inSystemAccount(stepDown));
     }
 
@@ -198,6 +197,6 @@ public final class ClusterSteps {
     public StepDraft verify(@Nullable SiteName lostSite) {
         return sequence.draft("verify", new VerifyCluster(lostSite))
                 .requires(context.cluster().hasMetaGroup() ? List.of(new MetaLeaderElected()) : List.of())
-                .manually("there is one meta leader, and every member answers", commands.jetStreamReport());
+                .manually("there is one meta leader, and every peer is online", commands.jetStreamReport());
     }
 }

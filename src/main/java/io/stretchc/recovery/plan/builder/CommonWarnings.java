@@ -31,19 +31,13 @@ final class CommonWarnings {
         }
         if (context.census().hasMixedVersions()) {
             findings.warn(WarningKind.MIXED_VERSIONS, """
-                    The servers run %s; the plan is for the oldest. Plans for mixed releases were not
-                    tested.""", context.census().versions());
+                Servers run mixed versions (%s), which is untested. The plan assumes the oldest. If possible,
+                finish the upgrade first.""", context.census().versions());
         }
         if (context.hasSite() && context.sharesMetaGroup()) {
             warnAboutServersOfConnectedClusters();
         }
         warnAboutObservationGaps(Lists.concat(context.allNamesInSite(), expectedToBeDown));
-        if (!context.hasMetaLeader() && context.isMembershipKnown()) {
-            findings.addWarning(
-                    WarningKind.STREAMS_UNLISTED,
-                    "Without a meta leader, no server lists streams without a copy on a survivor: those that the"
-                            + " topology does not declare are not in this plan.");
-        }
     }
 
     private void warnAboutOtherUnreachableServers(Collection<ServerName> expectedToBeDown) {
@@ -52,7 +46,8 @@ final class CommonWarnings {
                 unreachable.stream().filter(context::isMetaMember).toList();
         if (!members.isEmpty()) {
             findings.warn(WarningKind.OTHER_MEMBERS_UNREACHABLE, """
-                    Other servers do not answer either: %s. The plan does not remove them. Start them first if you can.""", members);
+                %s [is|are] also unreachable, and this plan does not remove [it|them]. If possible, start
+                [it|them] first.""", members);
         }
         List<ServerName> notJoined = Lists.without(unreachable, members);
         if (notJoined.isEmpty()) {
@@ -60,13 +55,13 @@ final class CommonWarnings {
         }
         if (context.snapshot().meta().members().isEmpty()) {
             findings.warn(WarningKind.SERVERS_ASSUMED_NOT_JOINED, """
-                    Without a meta leader, only the number of members is known. It suggests that %s never joined. Make sure of
-                    that before you approve this plan. If a server did join, start it first, or name it with `--lost` too if it is
-                    gone for good.""", notJoined);
+                This plan assumes that %s never joined the cluster: without a meta leader, only the number of
+                peers is known. Check this before you approve. If a server did join, start it, or add it to
+                `--lost` if it is permanently lost.""", notJoined);
         } else {
             findings.warn(WarningKind.SERVERS_NOT_JOINED, """
-                    The meta group does not count %s. Start new servers when this plan is done, with `stretchc plan
-                    converge`.""", notJoined);
+                %s [has|have] not joined the meta group. After this plan, add [it|them] with `stretchc plan
+                TOPOLOGY`.""", notJoined);
         }
     }
 
@@ -78,28 +73,28 @@ final class CommonWarnings {
         List<ServerName> foreign = Lists.without(context.declaredVotersInSite(), inTopologyFile);
         if (!foreign.isEmpty()) {
             findings.warn(WarningKind.CONNECTED_CLUSTER_UNSEEN, """
-                    The topology does not have %s. If [it belongs|they belong] to a connected cluster, plan with the topology of that
-                    cluster: nobody here sees its streams, and what they would lose.""", foreign);
+                %s [is|are] not in this topology. If [it belongs|they belong] to a connected cluster, use that
+                cluster's topology instead: this plan cannot see its streams or their data at risk.""", foreign);
         }
     }
 
+    /** No account can be listed without a meta leader. The operator cannot fix that, and a failover says what it means. */
     private void warnAboutObservationGaps(List<ServerName> expectedToBeDown) {
         List<Gap> gaps = context.snapshot().gaps().stream()
+                .filter(gap -> context.hasMetaLeader() || gap.kind() != Gap.Kind.ACCOUNT)
                 .filter(gap -> expectedToBeDown.stream().noneMatch(gap::isAboutServer))
                 .toList();
         if (gaps.isEmpty()) {
             return;
         }
-        String count = gaps.size() == 1 ? "a gap" : gaps.size() + " gaps";
-        String introduction = gaps.size() == 1 ? "It is" : "The first";
+        String others = gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more";
         Gap first = gaps.get(0);
         findings.warn(
                 WarningKind.OBSERVATION_GAPS,
                 """
-                    The snapshot has %s, and the plan does not cover what was not seen. If you can mend that, do so, and make the
-                    plan again. %s: %s""",
-                count,
-                introduction,
-                Messages.sanitizeSentence(first.subject() + ": " + first.reason()));
+                Part of the cluster could not be inspected, and is not covered by this plan (%s%s). Fix this,
+                then create a new plan.""",
+                Messages.sanitizeSentence(first.subject() + ": " + first.reason()),
+                others);
     }
 }

@@ -105,9 +105,8 @@ final class ConsumerLosses {
             return Optional.empty();
         }
         return Optional.of(PlanWarning.of(WarningKind.CONSUMERS_UNLISTED, """
-                    Nobody lists the consumers of %s now. Those whose copies are all on silent servers start anew by their
-                    `deliver_policy`, although this plan does not name them. `stretchc.json` in a backup of the stream has
-                    their positions.""", streams));
+                The consumers of %s cannot be listed. Any without a surviving replica will be reset to their
+                deliver policy. To recover their positions, see `stretchc.json` in a backup of the stream.""", streams));
     }
 
     /** Finds the healthy single-replica consumers that are at risk because a running server leaves their stream. */
@@ -125,9 +124,8 @@ final class ConsumerLosses {
         }
         String reason = Messages.format(
                 """
-                    A server leaves the stream, and a consumer with one replica can then start anew on another server: what was
-                    acknowledged may be delivered again. To keep the position, first give it as many replicas as the stream has:
-                    `nats consumer edit --replicas=%s %s`.""",
+                Acknowledged messages may be redelivered: a consumer with one replica can be reset when a server
+                leaves its stream. To keep its position, first run `nats consumer edit --replicas=%s %s`.""",
                 replicas, ShellWord.joinQuoted(stream.name(), consumers.get(0).name()));
         return Optional.of(entry(stream, consumers, ConsumerLoss.Outcome.LOST, reason));
     }
@@ -174,38 +172,35 @@ final class ConsumerLosses {
         return switch (outcome) {
             case LOST -> explainReset(stream, unreachable);
             case KEPT ->
-                "Too few copies answer to elect a leader, but one does and goes with the stream: delivery goes on from"
-                        + " the position that it has, and what was acknowledged after that may be delivered again.";
+                "Some messages may be redelivered. The consumer has lost its quorum, but its surviving"
+                        + " replica moves with the stream and keeps its position.";
             case GOES_BACK ->
-                "They come back with the stream, at the positions in its backup: what was acknowledged later may be"
-                        + " delivered again. Consumers that are younger than the backup are lost.";
+                "Messages acknowledged after the backup may be redelivered, because consumers are"
+                        + " restored at their positions in the backup. Consumers created after the backup are lost.";
             case WAITS -> Messages.format("""
-                    The copies are away with %s. Nothing is delivered until %s [is|are] back; with the data that was there,
-                    delivery then goes on from the position.""", namesOrPlaceholder(unreachable), namesOrPlaceholder(unreachable));
+                Delivery pauses until %s [is|are] back, then resumes from the same position.""", namesOrPlaceholder(unreachable));
         };
     }
 
     private String explainReset(StreamState stream, Set<ServerName> unreachable) {
         if (isRecreatedOrRestored(stream)) {
-            return "The stream is created anew, without them. Their applications must create them again, and delivery"
-                    + " starts anew.";
+            return "The consumers are deleted when the stream is recreated. Applications must create them again.";
         }
-        String holders =
-                unreachable.isEmpty() ? "" : ", only one that does not (" + Messages.quoteAll(unreachable) + ")";
+        String holders = unreachable.isEmpty() ? "" : " (unreachable: " + Messages.quoteAll(unreachable) + ")";
         String alternative = "";
         if (!isLossPermanent) {
             alternative = Messages.format("""
-                    To keep the position, do not apply this plan, and start %s instead.""", namesOrPlaceholder(unreachable));
+                To keep the position, start %s instead of applying this plan.""", namesOrPlaceholder(unreachable));
         }
         String explanation = Messages.format("""
-                    No server that answers has a copy%s. With other servers, delivery starts anew by the `deliver_policy`: what
-                    was acknowledged may be delivered again. %s""", holders, alternative);
+                Acknowledged messages may be redelivered. No replica survives%s, so the consumer is reset to its
+                deliver policy. %s""", holders, alternative);
         return explanation.strip();
     }
 
     /** Returns a value for {@link Messages#format}, which needs the collection itself to choose singular or plural. */
     private static Object namesOrPlaceholder(Set<ServerName> servers) {
-        return servers.isEmpty() ? "the silent servers" : servers;
+        return servers.isEmpty() ? "the unreachable servers" : servers;
     }
 
     /** Returns the unreachable peers of a consumer, or those of its stream if no server reports the consumer. */

@@ -66,23 +66,29 @@ final class CopyingStreams {
             return loss;
         }
         boolean sourcesRestart = ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version);
-        List<String> copyingAgain = names(ahead.stream().filter(stream -> sourcesRestart && hasSources(stream)));
+        List<String> copyingAgain = paths(ahead.stream().filter(stream -> sourcesRestart && hasSources(stream)));
         // The advice to create a second copy does not work for a stream with subjects, which would overlap.
-        List<String> stalled = names(ahead.stream()
-                .filter(stream -> stream.config().subjects().isEmpty() && !copyingAgain.contains(stream.name())));
+        List<StreamId> stalled = ahead.stream()
+                .filter(stream -> stream.config().subjects().isEmpty())
+                .map(StreamId::of)
+                .filter(stream -> !copyingAgain.contains(stream.path()))
+                .toList();
 
         var sentences = new ArrayList<>(List.of(loss.reason()));
         sentences.add(Messages.format("""
-                    What was copied from it is still in %s: save that with `stretchc backup`.""", names(ahead.stream())));
+                %s may still have some of the lost messages: save them with `stretchc backup`.""", paths(ahead.stream())));
         if (!stalled.isEmpty()) {
-            sentences.add(Messages.format("""
-                    %s [copies|copy] nothing more until this stream has passed the last of these messages, and never
-                    [gets|get] what it stores until then. When this plan is done, create another copy beside [it|them]:
-                    `nats stream copy %s`.""", stalled, ShellWord.joinQuoted(stalled.get(0), stalled.get(0) + "_2")));
+            sentences.add(Messages.format(
+                    """
+                %s will skip all new messages until this stream passes its previous last sequence. After this
+                plan, create a replacement: `nats stream copy %s`.""",
+                    stalled,
+                    ShellWord.joinQuoted(stalled.get(0).name(), stalled.get(0).name() + "_2")));
         }
         if (!copyingAgain.isEmpty() && loss.backup() != null) {
             sentences.add(Messages.format(
-                    "On nats-server %s, %s [takes|take] all restored messages once more.", version, copyingAgain));
+                    "On nats-server %s, %s will source all restored messages again, as duplicates.",
+                    version, copyingAgain));
         }
         return loss.withReason(String.join(" ", sentences));
     }
@@ -100,7 +106,7 @@ final class CopyingStreams {
         return replicasWithMessages.anyMatch(replica -> replica.lastSequence() > recoveredSequence);
     }
 
-    private static List<String> names(Stream<StreamState> streams) {
-        return streams.map(StreamState::name).toList();
+    private static List<String> paths(Stream<StreamState> streams) {
+        return streams.map(stream -> StreamId.of(stream).path()).toList();
     }
 }

@@ -19,54 +19,54 @@ public final class LossReport {
     /** Describes a stream whose unreachable replicas are permanently lost. */
     public static LossEntry forPermanentLoss(StreamAssessment stream) {
         String reason = switch (stream.impact()) {
-            case MAJORITY_ALIVE -> "A majority is alive: no acknowledged message is lost.";
+            case MAJORITY_ALIVE -> "No acknowledged message is lost: a quorum of replicas survives.";
             case MINORITY_ALIVE, ONE_COPY_ALIVE -> describeMinority(stream);
-            case NONE_ALIVE, SINGLE_LOST -> "No copy is left: the whole stream is lost, unless there is a backup.";
-            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED -> "Its only copy is alive.";
+            case NONE_ALIVE, SINGLE_LOST -> "All messages are lost unless there is a backup: no replica survives.";
+            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED ->
+                "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
     }
 
     private static String describeMinority(StreamAssessment stream) {
-        String extent =
-                " up to sequence " + stream.lastSequence() + " (" + Messages.formatCount(stream.messages(), "message")
-                        + "); what the lost majority acknowledged after that";
-        if (stream.holders().size() == 1) {
-            return "The only copy left, on " + Messages.quote(stream.holders().get(0)) + ", goes" + extent
-                    + " is lost.";
-        }
-        return "The survivors hold it" + extent + " without them is lost.";
+        return Messages.format(
+                "Messages acknowledged after sequence %s may be lost. %s/%s replicas left: %s, with %s.",
+                stream.lastSequence(),
+                stream.holders().size(),
+                stream.groupSize(),
+                stream.holders(),
+                Messages.formatCount(stream.messages(), "message"));
     }
 
     /** Describes a stream whose unreachable replicas will come back with their data. */
     public static LossEntry forTemporaryOutage(StreamAssessment stream) {
         String reason = switch (stream.impact()) {
-            case MAJORITY_ALIVE ->
-                "A majority is alive: the stream accepts writes, and no acknowledged message is lost.";
+            case MAJORITY_ALIVE -> "No acknowledged message is lost: the stream has a quorum and accepts writes.";
             case MINORITY_ALIVE, ONE_COPY_ALIVE ->
-                "The stream accepts no writes until the site is back; what the site acknowledged comes back with"
-                        + " its data.";
-            case NONE_ALIVE, SINGLE_LOST -> "The stream is out of reach until the site is back with its data.";
-            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED -> "Its only copy is alive.";
+                "The stream rejects writes until its servers rejoin. No message is lost if they rejoin"
+                        + " with their data.";
+            case NONE_ALIVE, SINGLE_LOST -> "The stream is unavailable until its servers rejoin with their data.";
+            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED ->
+                "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
     }
 
     /** Describes a declared stream that the snapshot does not show, if unreachable servers are permanently lost. */
     public static LossEntry forPermanentLoss(StreamSpec missing) {
-        return forMissingStream(missing, "all of it is lost, unless there is a backup, or it was never created.");
+        return forMissingStream(missing, "If the stream existed, all its messages are lost unless there is a backup.");
     }
 
     /** Describes a declared stream that the snapshot does not show, if unreachable servers will come back. */
     public static LossEntry forTemporaryOutage(StreamSpec missing) {
-        return forMissingStream(missing, "it is out of reach until the site is back, or was never created.");
+        return forMissingStream(missing, "If the stream exists, it is unavailable until its servers rejoin.");
     }
 
     private static LossEntry forMissingStream(StreamSpec spec, String consequence) {
         return LossEntry.withoutSurvivor(
                 StreamId.of(spec),
                 spec.replicas(),
-                "The stream is declared, but no server that answers has a copy: " + consequence);
+                consequence + " It is declared in the topology, but no reachable server has a replica.");
     }
 
     static LossEntry forFewerSites(StreamAssessment stream, int replicasAfter, int sitesBefore, int sitesAfter) {
@@ -74,22 +74,22 @@ public final class LossReport {
         if (replicasAfter == 1) {
             outcome = describeReplicas(1);
         } else if (sitesAfter == 1) {
-            outcome = "all of them may be in one site, and are then lost with it.";
+            outcome = "all replicas may be in one site, and would be lost with that site.";
         } else {
-            outcome = "they may be in " + sitesAfter + " sites only.";
+            outcome = "the replicas may be in only " + sitesAfter + " sites.";
         }
-        String reason = "Its replicas are in " + sitesBefore + " sites now. When this plan is done, " + outcome;
+        String reason = "The stream now spans " + sitesBefore + " sites. After this plan, " + outcome;
         return entry(stream, LossEntry.Impact.FEWER_SITES, stream.holders(), reason);
     }
 
     static LossEntry forFewerReplicas(StreamAssessment stream, int replicasAfter) {
-        String reason = "It has " + stream.replicas() + " replicas now. When this plan is done, "
+        String reason = "The stream now has " + stream.replicas() + " replicas. After this plan, "
                 + describeReplicas(replicasAfter);
         return entry(stream, LossEntry.Impact.FEWER_REPLICAS, stream.holders(), reason);
     }
 
     private static String describeReplicas(int replicas) {
-        return replicas == 1 ? "it has one replica, and is lost with that server." : "it has " + replicas + ".";
+        return replicas == 1 ? "it has one replica, and would be lost with that server." : "it has " + replicas + ".";
     }
 
     /** Describes a stream of which these changes of settings delete messages. */
@@ -103,9 +103,10 @@ public final class LossReport {
         boolean isUpperBound = counts.stream().anyMatch(OptionalLong::isEmpty);
         List<String> settings = changes.stream().map(SettingChange::name).toList();
         String amount = isUpperBound ? "up to " + deleted : String.valueOf(deleted);
-        String caveat = isUpperBound ? " (an upper bound: only the server knows which of them are affected)" : "";
+        String caveat = isUpperBound ? " (the exact number cannot be determined in advance)" : "";
         String reason = Messages.format("""
-                    Changing %s deletes %s of the %s stored now%s. Messages that arrive before `apply` may be deleted too.""", settings, amount, Messages.formatCount(messages, "message"), caveat);
+                Changing %s deletes %s of the %s currently stored%s. Messages that arrive before `apply` may
+                also be deleted.""", settings, amount, Messages.formatCount(messages, "message"), caveat);
         return new LossEntry(
                 stream.account(),
                 stream.name(),
@@ -120,9 +121,9 @@ public final class LossReport {
 
     /** Describes a stream without a leader whose peers lack messages that a former peer still has. */
     static LossEntry forOrphanedReplica(StreamAssessment stream, Replica replica) {
-        String reason = "It has no leader, and only " + Messages.quote(replica.server())
-                + ", which is leaving it, has all its messages. Copy the store of that server before you approve this"
-                + " plan.";
+        String reason = Messages.format("""
+                Messages may be lost: the stream has no leader, and only its former peer `%s` has all of them.
+                Back up the store of that server before you approve this plan.""", replica.server());
         return new LossEntry(
                 stream.account(),
                 stream.name(),

@@ -51,8 +51,8 @@ record ManualUpdate(List<String> options, String remark) {
     static String describeInteractiveEdit(String command, List<StreamSettingChange> changes) {
         return changes.stream()
                 .map(ManualUpdate::describeEdit)
-                .collect(Collectors.joining(
-                        ", ", "run `" + command + "`, and in the editor ", "; leave everything else as it is"));
+                .collect(
+                        Collectors.joining(", ", "run `" + command + "`, and in the editor ", "; change nothing else"));
     }
 
     private static String describeEdit(StreamSettingChange change) {

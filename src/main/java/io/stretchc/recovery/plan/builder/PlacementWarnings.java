@@ -29,18 +29,16 @@ public final class PlacementWarnings {
         }
         return Optional.of(PlanWarning.of(
                 WarningKind.STREAM_HOME_UNKNOWN, """
-                    The topology does not declare %s, and a recovery, an evacuation or a fallback may have moved [it. Its|them.
-                    Their] former placement is not recorded, so it stays as it is. To place a stream, declare it and use `stretchc
-                    plan home`, or use %s.""", names(affected), spreadCommand(context, affected)));
+                %s may have been moved by an earlier failover or drain. [It is|They are] not in the topology and
+                the original placement is unknown, so this plan does not move [it|them] back. Declare [it|them]
+                in the topology, or run %s.""", paths(affected), spreadCommand(context, affected)));
     }
 
     /**
      * Describes how to move streams back manually if this plan moves them on a version that cannot record their home.
-     *
-     * @param failbackCommand the command that moves declared streams back
      */
     public static Optional<PlanWarning> describeManualFailback(
-            PlanningContext context, Collection<StreamAssessment> movedStreams, String failbackCommand) {
+            PlanningContext context, Collection<StreamAssessment> movedStreams) {
         boolean canRecordHome = OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
         List<StreamAssessment> affected = movedStreams.stream()
                 .filter(stream -> !context.hasDeclaredPlacement(stream))
@@ -51,10 +49,9 @@ public final class PlacementWarnings {
         String commands = affected.stream()
                 .map(stream -> moveBackCommand(context, stream))
                 .collect(Collectors.joining(", "));
-        return Optional.of(
-                PlanWarning.of(WarningKind.MANUAL_FAILBACK_NEEDED, """
-                    `stretchc %s` leaves %s where this plan moves [it|them], since the topology does not declare [it|them].
-                    Afterwards, give [it its|them their] former placement again: %s.""", failbackCommand, names(affected), commands));
+        return Optional.of(PlanWarning.of(WarningKind.MANUAL_FAILBACK_NEEDED, """
+                A failback will not move %s back, because [it is|they are] not in the topology. After the
+                failback, restore the placement manually: %s.""", paths(affected), commands));
     }
 
     private static String moveBackCommand(PlanningContext context, StreamAssessment stream) {
@@ -76,7 +73,7 @@ public final class PlacementWarnings {
         return "`nats stream edit " + name + " " + DeclaredStreamIndex.toTagOptions(tags) + "`";
     }
 
-    private static List<String> names(List<StreamAssessment> streams) {
-        return streams.stream().map(StreamAssessment::name).toList();
+    private static List<String> paths(List<StreamAssessment> streams) {
+        return streams.stream().map(StreamAssessment::path).toList();
     }
 }

@@ -25,7 +25,6 @@ import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
@@ -33,7 +32,6 @@ import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,9 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlanAssembler {
     private static final long BYTES_PER_GIGABYTE = 1_000_000_000;
-
-    /** The transfer rate of 100 MB/s on which the estimate for moves is based. */
-    private static final int GIGABYTES_PER_MINUTE = 6;
 
     private final PlanningContext context;
     private final Scenario scenario;
@@ -128,8 +123,8 @@ final class PlanAssembler {
                         .resumeCopying(origin, replicated)
                         .ensures(step.after())
                         .addWithReason(
-                                "These streams copy from it. Their leaders would notice only after up to 19 s that it has"
-                                        + " moved; new leaders ask it at once.");
+                                "These streams mirror or source the moved stream. A new leader reconnects immediately;"
+                                        + " the current one can take up to 19 s.");
             }
         });
     }
@@ -185,7 +180,9 @@ final class PlanAssembler {
                 stream.now().replicas().stream().map(Replica::server).toList();
         List<ServerName> preferred = Lists.without(placements.inPreferredSite(stream, holders), removedServers);
         if (!preferred.isEmpty() && preferred.size() < holders.size()) {
-            streamSteps.moveLeader(StreamId.of(stream), preferred).addWithReason("Its placement prefers this site.");
+            streamSteps
+                    .moveLeader(StreamId.of(stream), preferred)
+                    .addWithReason("The stream's placement prefers this site for its leader.");
         }
     }
 
@@ -198,7 +195,7 @@ final class PlanAssembler {
         if (!isTemporaryFailover) {
             losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
         }
-        losses.sort(Comparator.comparing(LossEntry::account).thenComparing(LossEntry::stream));
+        losses.sort(LossEntry.LARGEST_FIRST);
         return List.copyOf(losses);
     }
 
@@ -259,8 +256,7 @@ final class PlanAssembler {
         describeDerivedStandbys().ifPresent(warnings::add);
         consumerLosses.describeUnlistedConsumers().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);
-        Repair.describePossibleRepairs(sequence.steps())
-                .ifPresent(text -> warnings.add(new PlanWarning(WarningKind.POSSIBLE_REPAIRS, text)));
+
         return List.copyOf(warnings);
     }
 
@@ -271,7 +267,7 @@ final class PlanAssembler {
                 .flatMap(move -> capacity.reserve(move.stream(), move.tags()).stream())
                 .map(shortage -> new PlanWarning(
                         WarningKind.STORAGE_MAY_BE_INSUFFICIENT,
-                        shortage.problem() + " Make room first, or the step may fail."))
+                        shortage.problem() + " Free up storage first, or the move may fail."))
                 .toList();
     }
 
@@ -287,12 +283,12 @@ final class PlanAssembler {
                 warnings.add(PlanWarning.of(
                         WarningKind.MEMORY_STREAM_LOST,
                         """
-                    This plan restarts `%s`. Only that server has the messages of %s, and it has them in memory: %s
-                    [message is|messages are] lost. To keep them, run `nats stream edit --replicas=3 %s`, then make a
-                    new plan.""",
-                        replica.server(),
+                Stream `%s` will lose %s [message|messages]: its only replica is in memory on `%s`, which this
+                plan restarts. To keep its messages, run `nats stream edit --replicas=3 %s`, then create a new
+                plan.""",
                         stream.id(),
                         replica.messages(),
+                        replica.server(),
                         ShellWord.quote(stream.name())));
             }
         }
@@ -307,9 +303,8 @@ final class PlanAssembler {
                 .filter(stream -> CopyingStreams.hasSources(stream.state()))
                 .map(stream ->
                         PlanWarning.of(WarningKind.SOURCED_MESSAGES_SKIPPED, """
-                    `%s` takes messages from other streams. While it is scaled to one replica, nats-server %s can leave out
-                    some that arrive just then, for good. To copy all, let no client write to its sources during that
-                    step.""", stream.name(), context.version()))
+                Stream `%s` can permanently skip messages from its sources while nats-server %s scales it to one
+                replica. Pause the publishers of its sources during that step.""", stream.id(), context.version()))
                 .toList();
     }
 
@@ -328,9 +323,9 @@ final class PlanAssembler {
             return Optional.empty();
         }
         return Optional.of(PlanWarning.of(WarningKind.DERIVED_STANDBYS, """
-                    This plan starts standby servers that the topology does not declare: %s. `apply` writes their
-                    configurations. Check that these ports are free and open, and that the host has any certificates and
-                    variables that they need.""", String.join(", ", locations)));
+                This plan starts standby servers that are not in the topology: %s. `apply` generates their
+                configurations. Check that the ports are free and open, and that the hosts have the required
+                certificates and variables.""", String.join(", ", locations)));
     }
 
     private boolean isStarted(ServerModel standby) {
@@ -348,8 +343,7 @@ final class PlanAssembler {
         if (gigabytes <= 0) {
             return Optional.empty();
         }
-        return Optional.of(
-                PlanWarning.of(WarningKind.LARGE_TRANSFER, """
-                    Moving streams copies up to %s GB between servers, which takes %s min at 100 MB/s.""", gigabytes, gigabytes / GIGABYTES_PER_MINUTE + 1));
+        return Optional.of(PlanWarning.of(WarningKind.LARGE_TRANSFER, """
+                Moving streams transfers up to %s GB between servers. Check that the network has the capacity.""", gigabytes));
     }
 }

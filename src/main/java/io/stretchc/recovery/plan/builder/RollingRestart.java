@@ -69,7 +69,7 @@ public final class RollingRestart {
             List<ServerName> others = Lists.without(groupOf(server), List.of(server));
             if (server.equals(expectedLeader) && !others.isEmpty()) {
                 steps.moveMetaLeader(others, "lead-meta-off-" + server + idSuffix)
-                        .addWithReason("It is the last server to restart, and a server that is stopped must not lead.");
+                        .addWithReason("The meta leader steps down before its own restart, which comes last.");
                 expectedLeader = null;
             }
             restartStep.add(server, others);

@@ -68,11 +68,13 @@ public final class ServerSteps {
         projected.recordServerTags(server, model.tags());
         var action = new StartServer(
                 server, model.role(), Objects.requireNonNull(model.declaredSite()), store == Store.EMPTY);
-        String undo = context.isMetaMember(server) ? "stop it again" : "remove it from the meta group, then stop it";
+        String undo = context.isMetaMember(server)
+                ? "stop the server"
+                : "remove the server from the meta group, then stop it";
         String instruction = Messages.format(
                 """
-                    in %s, as %s: %sstart `nats-server -c %s`, where OUT is the output directory of `stretchc compile` or
-                    `stretchc arbiter`; its store is %s%s""",
+                in site %s, as %s: %sstart `nats-server -c %s`, where OUT is the output directory of `stretchc
+                compile` or `stretchc arbiter`; its store directory is %s%s""",
                 model.declaredSite(),
                 server,
                 commands.secretsInstruction(),
@@ -88,9 +90,9 @@ public final class ServerSteps {
 
     private static String describeStore(ServerModel model, Store store) {
         if (store == Store.KEPT) {
-            return ", as it was: do not empty or move it";
+            return ", which must keep its existing data";
         }
-        return model.role() == Role.SERVER ? ", which must be empty: move away what is in it" : "";
+        return model.role() == Role.SERVER ? ", which must be empty: move any existing data elsewhere" : "";
     }
 
     /** Stops a server that is no longer a member of the meta group. */
@@ -98,16 +100,16 @@ public final class ServerSteps {
         return sequence.draft("stop-" + server, new StopServer(server, role))
                 .requires(new NotMetaMember(server))
                 .ensures(new Unreachable(List.of(server)))
-                .safe("start it again, under another name")
-                .manually("stop " + describeProcess(server) + ", and keep it from starting again");
+                .safe("start the server under a new name")
+                .manually("stop " + describeProcess(server) + ", and disable its automatic restart");
     }
 
     /** Stops a server under whose name a later step starts a process. The caller adds the preconditions. */
     public StepDraft stopTemporarily(ServerName server, Role role) {
         return sequence.draft("stop-" + server, new StopServer(server, role))
                 .ensures(new Unreachable(List.of(server)))
-                .disruptive("start it again")
-                .manually("stop " + describeProcess(server) + ", until a later step");
+                .disruptive("start the server again")
+                .manually("stop " + describeProcess(server) + "; a later step starts it again");
     }
 
     /** Restarts a running member unchanged, while the other members are reachable. */
@@ -118,7 +120,7 @@ public final class ServerSteps {
                 .ensures(new Restarted(server, processId), new MetaCurrent(List.of(server)), new QuorumWithout(server))
                 .disruptive("nothing to undo")
                 .manually("restart " + describeProcess(server)
-                        + " with SIGTERM (not in lame duck mode); do not change its" + " configuration and its store");
+                        + " with SIGTERM (not lame duck mode), keeping its configuration and store");
     }
 
     private static String describeProcess(ServerName server) {
@@ -128,13 +130,13 @@ public final class ServerSteps {
     /** Restarts a server with another version, once the other servers are current and no stream depends on it. */
     public StepDraft upgrade(ServerModel model, UpgradeServer action, List<ServerName> otherServers) {
         ServerName server = action.server();
-        String featureFlag = action.usesFeatureFlag() ? ", and with this line added: `" + UpgradeServer.FLAG + "`" : "";
+        String featureFlag = action.usesFeatureFlag() ? ", with this line added: `" + UpgradeServer.FLAG + "`" : "";
         String undo = Messages.format("""
-                    start nats-server %s again, with the same store and the former configuration, before anybody uses
-                    what only %s has""", action.from(), action.to());
+                start nats-server %s with the same store and the previous configuration, before any feature of
+                %s is used""", action.from(), action.to());
         String instruction = Messages.format("""
-                    %s: stop nats-server in lame duck mode (`nats-server --signal ldm`), and when it has ended, start nats-server
-                    %s with the same configuration and store%s""", CliCommands.describeHost(model), action.to(), featureFlag);
+                %s: stop nats-server in lame duck mode (`nats-server --signal ldm`), wait for it to exit, then
+                start nats-server %s with the same configuration and store%s""", CliCommands.describeHost(model), action.to(), featureFlag);
         return sequence.draft("upgrade-" + server + "-" + action.to(), action)
                 .requires(conditionsBeforeRestart(server, otherServers))
                 .ensures(new RunsVersion(server, action.to()))
@@ -153,7 +155,7 @@ public final class ServerSteps {
         ServerName server = action.server();
         List<ServerName> self = List.of(server);
         projected.recordServerTags(server, action.tags());
-        String undo = "give it the former configuration again";
+        String undo = "deploy the previous configuration";
         var configReloaded = new Reconfigured(
                 server, Objects.requireNonNullElse(observed.now().configLoadTime(), ""));
         StepDraft step = sequence.draft("configure-" + server, action).ensures(new ServerTagged(server, action.tags()));
@@ -165,8 +167,8 @@ public final class ServerSteps {
                                     : configReloaded)
                     .ensures(conditionsAfterRestart(server))
                     .disruptive(undo)
-                    .manually(describeConfiguring(
-                            model, action, "restart nats-server with SIGTERM, and with the same store"));
+                    .manually(
+                            describeConfiguring(model, action, "restart nats-server with SIGTERM, keeping its store"));
         }
         return step.requires(
                         isInMetaGroup(server)
@@ -182,8 +184,8 @@ public final class ServerSteps {
                 ? ""
                 : ", with the line " + CliCommands.serverTagsLine(action.tags());
         return Messages.format("""
-                    %s: put %s, where OUT is the output directory of `stretchc compile`, in the place of its configuration%s, and
-                    the files that it includes where it names them; check it with `nats-server -t -c FILE`; then %s""", CliCommands.describeHost(model), commands.configFile(model), tagsLine, activation);
+                %s: deploy %s, where OUT is the output directory of `stretchc compile`, as its configuration%s,
+                together with the files that it includes; check it with `nats-server -t -c FILE`; then %s""", CliCommands.describeHost(model), commands.configFile(model), tagsLine, activation);
     }
 
     private boolean isInMetaGroup(ServerName server) {
@@ -205,7 +207,7 @@ public final class ServerSteps {
     /** Replaces all tags of a server, by a reload. No replica moves because of that. */
     public StepDraft retag(ServerModel model, List<String> tags, String undo) {
         String location = CliCommands.describeHost(model) + ": in " + commands.configFile(model)
-                + ", or where the server has this file,";
+                + ", or the deployed copy of that file,";
         return retag("retag-" + model.name(), model.name(), tags, location).safe(undo);
     }
 
@@ -213,9 +215,9 @@ public final class ServerSteps {
     public void addCordon(ServerName server) {
         List<String> tags = Lists.concat(context.tagsOf(server), List.of(Tag.NO_STREAMS));
         retag("close-" + server, server, tags, "on the host of " + server + ": in its configuration,")
-                .safe("take the tag away again")
-                .addWithReason("With the tag " + Messages.quote(Tag.NO_STREAMS)
-                        + ", a server is given no replica any more. Those that it has stay.");
+                .safe("remove the tag")
+                .addWithReason("The tag " + Messages.quote(Tag.NO_STREAMS)
+                        + " keeps new replicas off this server. Existing replicas stay.");
     }
 
     private StepDraft retag(String stepId, ServerName server, List<String> tags, String location) {
@@ -223,7 +225,7 @@ public final class ServerSteps {
         return sequence.draft(stepId, new RetagServer(server, tags))
                 .requires(new MetaLeaderElected(), new JetStreamEnabled(List.of(server)))
                 .ensures(new ServerTagged(server, tags))
-                .manually(location + " change the line to " + CliCommands.serverTagsLine(tags) + ", then "
+                .manually(location + " set " + CliCommands.serverTagsLine(tags) + ", then "
                         + commands.reloadInstruction(server));
     }
 }

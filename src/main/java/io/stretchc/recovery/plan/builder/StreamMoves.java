@@ -22,7 +22,7 @@ public final class StreamMoves {
     /** With this many replicas, a stream keeps its quorum while one of them is replaced. */
     private static final int FAULT_TOLERANT_REPLICAS = 3;
 
-    private static final String AWAIT_REASON = "The stream must be whole before anything else changes it.";
+    private static final String AWAIT_REASON = "The stream must be fully replicated before its next change.";
 
     /**
      * The state in which a plan leaves a stream.
@@ -68,7 +68,7 @@ public final class StreamMoves {
 
     private void scaleUpIfNeeded(StreamAssessment stream, int replicas) {
         if (replicas > projected.replicas(stream)) {
-            scale(stream, replicas, "There are enough servers for all its replicas.");
+            scale(stream, replicas, "Enough servers are available for all replicas.");
         }
     }
 
@@ -81,17 +81,18 @@ public final class StreamMoves {
         List<ServerName> leaders = preferred.isEmpty() ? stayingHolders : preferred;
         if (!leaders.isEmpty() && leaders.size() < stream.holders().size()) {
             steps.moveLeader(stream.id(), leaders)
-                    .addWithReason("Scaling down keeps the leader's replica, which belongs there.");
+                    .addWithReason(
+                            "Scaling down keeps the leader's replica, so the leader first moves to a server that stays.");
         }
-        scale(stream, replicas, "It is to have fewer replicas.");
+        scale(stream, replicas, "The stream is declared with fewer replicas.");
     }
 
     /** Moves a stream to its home. If the home has no tags, the stream is first spread over the sites. */
     private void moveHome(StreamAssessment stream, List<String> homeTags, String reason) {
         if (homeTags.isEmpty() && !projected.hasNewPlacement(stream)) {
             String spreadReason =
-                    "A stream that loses its placement stays on its servers. So it first moves to a placement"
-                            + " that spreads it over the sites.";
+                    "Removing a placement does not move replicas, so the stream first moves to a placement"
+                            + " that spans the sites.";
             placements.findSpreadingTags(stream).ifPresent(tags -> move(stream, tags, spreadReason));
         }
         move(stream, homeTags, reason);
@@ -117,8 +118,8 @@ public final class StreamMoves {
         move(
                 stream,
                 detourTags,
-                reason + " An update to the same placement moves nothing, so it moves away, and comes back.");
-        move(stream, stream.tags(), "It goes back to its placement.");
+                reason + " Reapplying the same placement moves nothing, so the stream moves away and back.");
+        move(stream, stream.tags(), "The stream returns to its placement.");
     }
 
     public void scale(StreamAssessment stream, int replicas, String reason) {
@@ -149,11 +150,12 @@ public final class StreamMoves {
         scale(
                 stream,
                 Math.min(FAULT_TOLERANT_REPLICAS, candidates),
-                "It copies nothing, and only another leader makes it copy again.");
+                "The stream has stopped receiving from its origin. Only a new leader reconnects, which"
+                        + " needs more than one replica.");
         if (keepsCopyingWhenScaledUp()) { // On other versions, scale() has already added this step.
             steps.addResumeAfterScaleUp(stream);
         }
-        scale(stream, 1, "It has the number of replicas that it had.");
+        scale(stream, 1, "Restores the original number of replicas.");
     }
 
     private boolean keepsCopyingWhenScaledUp() {
@@ -165,7 +167,7 @@ public final class StreamMoves {
      */
     public void addMissingPeers(StreamAssessment stream, String reason) {
         scale(stream, stream.peers().size(), reason);
-        scale(stream, stream.replicas(), "It gets its missing replicas.");
+        scale(stream, stream.replicas(), "Adds the missing replicas.");
     }
 
     /** Replaces peers with other servers of the stream's placement, one at a time. */
@@ -190,7 +192,7 @@ public final class StreamMoves {
         int deadPeersLeft =
                 otherDeadPeers + (int) peers.stream().filter(this::isDead).count();
         if (!peers.isEmpty() && deadPeersLeft == 0 && stream.isBehind() && !projected.isInvolved(stream)) {
-            steps.awaitReplication(stream).addWithReason("No replica may leave before the others have all messages.");
+            steps.awaitReplication(stream).addWithReason("All replicas must be current before one is removed.");
         }
         var formerPeers = new ArrayList<ServerName>();
         for (int i = 0; i < peers.size(); i++) {
@@ -216,8 +218,7 @@ public final class StreamMoves {
             }
             String awaitReason = deadPeersLeft == 0
                     ? AWAIT_REASON
-                    : "The stream cannot be whole while another member is silent; that member is replaced next,"
-                            + " when the new copy is complete.";
+                    : "The new replica must be current before the next unreachable peer is replaced.";
             steps.awaitReplication(stream, List.copyOf(formerPeers), deadPeersLeft)
                     .addWithReason(awaitReason);
         }
@@ -244,7 +245,7 @@ public final class StreamMoves {
         int replicas = projected.replicas(stream);
         int temporaryReplicas = Math.min(FAULT_TOLERANT_REPLICAS, replicas + spareServers.size());
         if (temporaryReplicas > replicas) {
-            scale(stream, temporaryReplicas, reason + " The stream gets other replicas before it leaves.");
+            scale(stream, temporaryReplicas, reason + " Replicas are added before any is removed.");
         }
         boolean canReplacePeers = replicas >= FAULT_TOLERANT_REPLICAS
                 || (replicas > 1 && peersToLeave.size() == 1 && spareServers.size() > 1);
@@ -254,14 +255,14 @@ public final class StreamMoves {
                     peersToLeave.stream().map(Peer::of).toList(),
                     spareServers,
                     0,
-                    "not needed: the other replicas hold everything",
-                    reason + " Another server with the stream's tags takes its place.");
+                    "not needed: the other replicas have all messages",
+                    reason + " Another server with matching tags takes over the replica.");
         } else {
             steps.moveLeader(stream.id(), candidates).addWithReason("Scaling down keeps the leader's replica.");
-            scale(stream, 1, peersToLeave, "Only the replica of the leader stays.");
+            scale(stream, 1, peersToLeave, "Only the leader's replica is kept.");
         }
         if (projected.replicas(stream) != replicas) {
-            scale(stream, replicas, peersToLeave, "It has the number of replicas that it had.");
+            scale(stream, replicas, peersToLeave, "Restores the original number of replicas.");
         }
     }
 }

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class StreamSteps {
     private static final String STEP_DOWN_COMMAND = "cluster step-down -f";
-    private static final String RETRY_ADVICE = "an answer that does not come in time is no failure: repeat the command";
+    private static final String RETRY_ADVICE = "if the request times out, repeat the command";
 
     private final PlanningContext context;
     private final StepSequence sequence;
@@ -96,7 +96,7 @@ public final class StreamSteps {
                 .requires(involveAndRequireItsData(stream, null))
                 .requires(oldValueIfRequired(new StreamTagged(stream.id(), projected.configuredTags(stream))))
                 .ensures(new StreamTagged(stream.id(), tags))
-                .disruptive("give it its old placement again");
+                .disruptive("restore the previous placement");
         projected.recordMove(stream, tags);
         ManualUpdate update = manualUpdate(stream);
         List<String> tagOptions = tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags);
@@ -108,7 +108,7 @@ public final class StreamSteps {
 
     private String describeCancellingMove(StreamAssessment stream) {
         String subject = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + stream.account() + "." + stream.name();
-        return "; if the answer has the code 10124, an earlier move is not finished: cancel it with `"
+        return "; error 10124 means that an earlier move is unfinished: cancel it with `"
                 + commands.inSystemAccount("request", subject, "") + "`, and repeat the command";
     }
 
@@ -125,7 +125,7 @@ public final class StreamSteps {
                 .requires(involveAndRequireItsData(stream, null))
                 .requires(oldValueIfRequired(new StreamScaled(stream.id(), oldReplicas)))
                 .ensures(new StreamScaled(stream.id(), replicas))
-                .disruptive("scale it to " + oldReplicas + " again");
+                .disruptive("scale the stream back to " + oldReplicas);
         projected.recordScaling(stream, replicas);
         String waitAdvice = "";
         if (!deadPeers.isEmpty()) {
@@ -157,16 +157,16 @@ public final class StreamSteps {
                 : new StreamWithoutPeer(stream.id(), peer.id());
         String nameOrId = name == null ? peer.id() : name.text();
         String stepDownAdvice = reachable
-                ? "if " + nameOrId + " leads the stream, first use `"
+                ? "if " + nameOrId + " is the stream leader, first run `"
                         + commands.forStream(stream.id(), STEP_DOWN_COMMAND) + "`; "
                 : "";
         String failureAdvice = ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(context.version())
                 ? "is known yet: repeat the command"
-                : "was known, but this release removes the replica all the same: before the command, wait until all servers"
-                        + " know the tags";
+                : "was known, but this version removes the replica anyway: before the command, wait until"
+                        + " all servers know the tags";
         String instruction = Messages.format("""
-                    %sthe stream and its consumers have no replica on %s any more; peer remap failed (10075) means that no server
-                    with its tags %s""", stepDownAdvice, nameOrId, failureAdvice);
+                %sthe stream and its consumers no longer have a replica on %s; \"peer remap failed\" (10075)
+                means that no server with matching tags %s""", stepDownAdvice, nameOrId, failureAdvice);
         return draft("remap", new RemoveStreamPeer(stream.id(), peer.id(), name))
                 .requires(new MetaLeaderElected())
                 .requires(preconditions)
@@ -182,11 +182,11 @@ public final class StreamSteps {
     public StepDraft moveLeader(StreamId stream, List<ServerName> candidates) {
         boolean namesSuccessor =
                 ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(context.version()) && candidates.size() == 1;
-        String repeatAdvice = namesSuccessor ? "" : "repeat it until ";
+        String repeatAdvice = namesSuccessor ? "" : "repeat the command until ";
         List<String> options = namesSuccessor ? List.of("--preferred=" + candidates.get(0)) : List.of();
         return draft("lead", new MoveStreamLeader(stream, candidates))
                 .ensures(new StreamLeaderAmong(stream, candidates))
-                .disruptive("step down again")
+                .disruptive("move the leader back")
                 .manually(
                         repeatAdvice + "the leader is " + NameLists.joinAlternatives(candidates),
                         commands.forStream(stream, STEP_DOWN_COMMAND, options));
@@ -241,8 +241,7 @@ public final class StreamSteps {
 
     private static String describeReplicas(int replicas, int deadPeers) {
         if (deadPeers > 0) {
-            return (replicas - deadPeers) + " of " + replicas
-                    + " replicas current, the others on servers that do not answer";
+            return (replicas - deadPeers) + " of " + replicas + " replicas current, the others unreachable";
         }
         return replicas == 1 ? "1 replica" : replicas + " replicas, all current";
     }
@@ -254,8 +253,8 @@ public final class StreamSteps {
         return draft("create", new CreateStream(stream, spec.replicas(), tags))
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamFullyReplicated(stream, spec.replicas(), 0))
-                .safe("delete it, if nothing was written to it yet")
-                .manually("an answer without \"error\"", commands.createStream(stream, StreamRequest.of(spec, tags)));
+                .safe("delete the stream, if it is still empty")
+                .manually("a response without \"error\"", commands.createStream(stream, StreamRequest.of(spec, tags)));
     }
 
     /** Deletes a stream that has no messages on any reachable server, and creates it empty. */
@@ -265,16 +264,17 @@ public final class StreamSteps {
                 .ensures(new StreamTagged(stream, tags), new StreamFullyReplicated(stream, replicas, 0))
                 .irreversible()
                 .manually(
-                        "if the stream has no message, create it with its configuration in the topology, and these tags",
+                        "delete the stream only if it has no messages, then create it with its configuration from"
+                                + " the topology and these tags",
                         commands.forStream(stream, "info"),
                         commands.forStream(stream, "rm -f"));
     }
 
     /** Restores a stream from a backup, provided that it has no messages on any reachable server. */
     public StepDraft restore(StreamId stream, int replicas, List<String> tags, Backup backup) {
-        String expectation = "only if the stream has no message before; afterwards it has "
+        String expectation = "delete the stream only if it has no messages; after the restore it has "
                 + Messages.formatCount(backup.messages(), "message") + ", last sequence " + backup.lastSequence()
-                + "; the path is relative to the directory of the backups";
+                + "; the path is relative to the backup directory";
         String restoreCommand = commands.inAccount(
                 stream.account(), "restore --replicas=" + replicas, CliCommands.tagOptions(tags), backup.path());
         return draft("restore", new RestoreStream(stream, replicas, tags, backup))
@@ -324,26 +324,24 @@ public final class StreamSteps {
     public void addResumeStalledCopies(StreamId origin, List<String> copyingStreams) {
         resumeCopying(origin, copyingStreams)
                 .ensures(new StreamCurrent(origin, 1, 0))
-                .addWithReason(
-                        "These streams copy from it. Their leaders have not heard of it, although it has a leader. New"
-                                + " leaders ask it at once.");
+                .addWithReason("These streams mirror or source this stream, but have lost contact with it. A new leader"
+                        + " reconnects immediately.");
     }
 
     /** Adds a step-down of a mirror or sourcing stream that may have stopped copying when it was scaled up. */
     void addResumeAfterScaleUp(StreamAssessment stream) {
         resumeCopying(stream.id(), List.of(stream.name()))
                 .ensures(fullyReplicated(stream))
-                .addWithReason(
-                        "While messages arrive, it stops copying when it gets its second replica. Another leader copies again.");
+                .addWithReason("A mirror or sourcing stream can stall when it is scaled up from one replica. A new"
+                        + " leader reconnects to the origin.");
     }
 
     /** Adds a step-down of copying streams whose leaders may have asked the origin while it changed its leader. */
     void addResumeAfterLeaderChange(StreamId origin, List<String> copyingStreams) {
         resumeCopying(origin, copyingStreams)
                 .ensures(new StreamCurrent(origin, 1, 0))
-                .addWithReason(
-                        "These streams copy from it. A leader that asks it while it changes its own leader receives"
-                                + " nothing for more than 30 s, so they get their leaders after it.");
+                .addWithReason("These streams mirror or source this stream, and can stall for more than 30 s if they"
+                        + " connect during its election. They therefore elect their leaders after it.");
     }
 
     /** Makes the leaders of copying streams step down, because a new leader contacts its origin immediately. */
@@ -354,7 +352,7 @@ public final class StreamSteps {
         return draft("resume", new ResumeSourcing(origin, copyingStreams))
                 .requires(new MetaLeaderElected())
                 .disruptive("nothing to undo")
-                .manually("each of these streams has a leader again", stepDowns);
+                .manually("each of these streams has a new leader", stepDowns);
     }
 
     // Conditions

@@ -22,19 +22,17 @@ final class UnknownVersions {
                 filterUnknown(context.snapshot().ownClusterServers().stream().map(ServerState::version))) {
             warnings.add(
                     PlanWarning.of(WarningKind.UNKNOWN_RUNNING_VERSION, """
-                    Servers run nats-server %s, which is unknown to this version of stretchc.%s Its elections, reloads
-                    and stream moves may differ. Update stretchc, or rehearse this plan in a lab
-                    first.""", running, describeAssumption(running)));
+                Servers run nats-server %s, which this version of stretchc does not know.%s Elections, reloads
+                and stream moves may behave differently. Update stretchc, or test this plan in a lab first.""", running, describeAssumption(running)));
         }
         for (ServerVersion installed : filterUnknown(
                 steps.stream().flatMap(step -> Stream.ofNullable(step.action().installs())))) {
             warnings.add(PlanWarning.of(
                     WarningKind.UNKNOWN_TARGET_VERSION,
                     """
-                    This plan installs nats-server %s, which is unknown to this version of stretchc.%s It was not
-                    checked that it exists, accepts the configurations, reads the stores, or can run beside %s. Update
-                    stretchc, or read its release notes and rehearse the upgrade in a lab
-                    first.""",
+                This plan installs nats-server %s, which this version of stretchc does not know.%s Not checked:
+                whether it exists, accepts the configurations, reads the stores, and can run alongside %s.
+                Update stretchc, or read the release notes and test the upgrade in a lab first.""",
                     installed,
                     describeAssumption(installed),
                     context.version()));

@@ -23,6 +23,7 @@ import io.stretchc.recovery.plan.builder.StreamMoves;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.context.TagLists;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -145,13 +146,13 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         ServerVersion running = versions.get(0);
         boolean isOutdated = Upgrades.isUpgrade(declared, running);
         String remedy = isOutdated
-                ? "Declare what runs, `server_version: " + running + "`, and plan again."
-                : "Upgrade first, with `stretchc plan upgrade --to " + declared + " TOPOLOGY`, and plan again.";
+                ? "Set `server_version: " + running + "` in the topology, then run this command again."
+                : "Upgrade first: " + SuggestedCommands.plan("--upgrade-to", List.of(declared)) + ".";
         findings.refuse(
                 isOutdated ? Reason.DECLARED_VERSION_OUTDATED : Reason.VERSIONS, """
-                    The topology declares nats-server %s, and the servers run %s.
+                The topology declares nats-server %s, but the servers run %s.
 
-                    %s""", declared, running, remedy);
+                %s""", declared, running, remedy);
     }
 
     /** The time at which a server loaded its configuration is the only evidence of a reload. */
@@ -161,22 +162,22 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .filter(state -> state.now().configLoadTime() == null)
                 .isPresent()) {
             findings.refuse(Reason.RELOAD_UNVERIFIABLE, """
-                    `%s` did not report when it last loaded its configuration. Without that time, `apply` cannot check
-                    that the reload worked.
+                Cannot verify a reload of server `%s`. It did not report when it last loaded its configuration.
 
-                    Run the same command again. If you use `--snapshot`, first take a new snapshot.""", server);
+                Run this command again. If you use `--snapshot`, take a new snapshot first.""", server);
         }
     }
 
     private void checkDisplacedReplicasHaveServers(StreamAssessment stream) {
         int candidates = placements.candidates(stream.tags()).size();
         if (candidates < finalReplicas(stream) && !peersToLeave(stream).isEmpty()) {
-            String others = candidates == 0 ? "no other server has" : "only " + candidates + " others have";
+            String others = candidates == 0
+                    ? "no other server has"
+                    : Messages.format("only %s other [server has|servers have]", candidates);
             findings.refuse(Reason.TOO_FEW_SERVERS, """
-                    The %s has a replica on %s that must move, and %s the tags %s of its placement.
+                Stream `%s` has too few servers. It must move off %s, but %s its placement tags %s.
 
-                    Give another server these tags in the topology, or declare the stream with another
-                    placement.""", stream.label(), peersToLeave(stream), others, stream.tags());
+                In the topology, give another server these tags, or change the stream's placement.""", stream.id(), peersToLeave(stream), others, stream.tags());
         }
     }
 
@@ -186,9 +187,10 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         int candidates = placements.candidates(tags).size();
         if (change.partial() && candidates < replicas && isInScope(stream)) {
             findings.refuse(Reason.TOO_FEW_SERVERS, """
-                    The %s needs %s servers with the tags %s, and %s [has|have] them after this part of the change.
+                Stream `%s` has too few servers. It needs %s with the tags %s, but only %s would have them after
+                this partial change.
 
-                    Add `--target` for the servers that get these tags, or plan the whole change.""", stream.label(), replicas, tags, candidates);
+                Add `--target` for the servers that get these tags, or omit `--target`.""", stream.id(), replicas, tags, candidates);
         }
     }
 
@@ -201,8 +203,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .addPreflightCheck(Lists.without(context.reachableServers().keySet(), leavingMembers));
         joinServers(
                 joiningMembers,
-                "The topology has this server, and the cluster does not. Each server that joins raises the quorum, so"
-                        + " the next one follows when this one is current.");
+                "The server is new in the topology. Servers join one at a time, because each raises the" + " quorum.");
         startServersWithoutJetStream();
         leavingMembers.forEach(steps.servers()::addCordon);
         reloadAndRestartServers();
@@ -212,6 +213,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .sorted(Comparator.comparing(spec -> !spec.config().origins().isEmpty()))
                 .toList();
         missingStreams.forEach(this::createStream);
+        warnAboutEmptyStreams(missingStreams);
         streamEdits.forEach(edit -> edit.addStep(steps, findings));
         context.streams(stream -> !keepsPlacement(stream) && !stream.isDegraded() && isInScope(stream))
                 .forEach(this::moveToGoal);
@@ -223,9 +225,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         missingStreams.forEach(this::moveLeaderToPreferredSite);
         addWarnings();
         LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
-        String subject = change.partial() ? "This part of the cluster" : "The cluster";
-        return finishWithLeadersAndVerification(
-                leaders, describeStrategy(), subject + " is what the topology declares.");
+        String subject = change.partial() ? "The selected part of the cluster" : "The cluster";
+        return finishWithLeadersAndVerification(leaders, describeStrategy(), subject + " matches the topology.");
     }
 
     private void startServersWithoutJetStream() {
@@ -237,8 +238,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                         .start(model, Store.EMPTY, Readiness.REACHABLE)
                         .requires(othersRun)
                         .addWithReason(
-                                "The topology has this server, and the cluster does not. It has no JetStream, so no"
-                                        + " group waits for it.");
+                                "The server is new in the topology. It runs without JetStream, so no quorum depends on it.");
             }
         }
     }
@@ -266,7 +266,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         String reason = explainConfiguring(server);
         if (!retained.isEmpty()) {
             retainedTags.put(server, retained);
-            reason += " It keeps "
+            reason += " The server keeps "
                     + Messages.quoteAllWithSuffix(
                             retained, " until no stream needs it there.", " until no stream needs them there.");
         }
@@ -277,22 +277,22 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     private String explainConfiguring(ServerName server) {
         if (change.reroute().contains(server)) {
-            return "Only its list of routes changes. It reads the list last: a server closes the routes that its new"
-                    + " list does not have, even to servers that run.";
+            return "Only the routes change. This reload comes last, because a server closes every route that"
+                    + " is not in its new list.";
         }
         if (change.restart().contains(server)) {
-            return "Not all of its new settings can be reloaded, so it is away for some seconds. The next server"
-                    + " follows when this one is current again.";
+            return "Some changed settings need a restart. The next server restarts when this one is current"
+                    + " again.";
         }
-        return "All of its new settings can be reloaded. Its clients stay connected, except those whose user is gone"
-                + " or has another password.";
+        return "All changed settings can be reloaded. Clients stay connected, unless their user was"
+                + " removed or their password changed.";
     }
 
     private void removeRetainedTags(ServerName server, List<String> tags) {
         ServerModel model = context.model(server).orElseThrow();
         steps.servers()
-                .retag(model, model.tags(), "give it " + Messages.quoteAll(tags) + " again")
-                .addWithReason("No stream needs " + Messages.quoteAll(tags) + " there any more.");
+                .retag(model, model.tags(), "add " + Messages.quoteAll(tags) + " again")
+                .addWithReason("No stream needs " + Messages.quoteAll(tags) + " on this server any more.");
     }
 
     /** Creates a declared stream, from its backup if the plan was given one. */
@@ -300,22 +300,32 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         StreamId id = StreamId.of(spec);
         List<String> tags = context.topology().placementTags(spec);
         Backup backup = context.input().backups().get(id);
-        String reason = "The topology declares it, and the cluster does not have it.";
+        String reason = "The stream is in the topology, but not in the cluster.";
         if (backup == null) {
             steps.streams().create(spec, tags).addWithReason(reason);
-            findings.warn(WarningKind.STREAM_CREATED_EMPTY, """
-                    The stream `%s` of `%s` is created empty. If it was deleted by mistake, plan again with `--backups DIR`: once it
-                    exists, it cannot be restored.""", spec.name(), spec.account());
+
         } else {
             steps.streams().restore(id, spec.replicas(), tags, backup).addWithReason(reason);
             findings.addLoss(LossEntry.withoutSurvivor(id, spec.replicas(), "").restoredFrom(backup));
         }
     }
 
+    private void warnAboutEmptyStreams(List<StreamSpec> created) {
+        List<StreamId> empty = created.stream()
+                .map(StreamId::of)
+                .filter(stream -> !context.input().backups().containsKey(stream))
+                .toList();
+        if (!empty.isEmpty()) {
+            findings.warn(WarningKind.STREAM_CREATED_EMPTY, """
+                %s will be created empty. To restore a deleted stream instead, create the plan with `--backups
+                DIR`: a backup cannot be restored over an existing stream.""", empty);
+        }
+    }
+
     private void moveToGoal(StreamAssessment stream) {
         String reason = keepsPlacement(stream)
-                ? "The topology does not have that server, or gives it other tags than the stream asks for."
-                : "It belongs there. It has a quorum, so this is an ordinary move.";
+                ? "A server with a replica is being removed, or no longer matches the stream's placement."
+                : "The topology declares this placement.";
         moves.moveToGoal(
                 stream,
                 new StreamMoves.Goal(placements.homeTags(stream), finalReplicas(stream), peersToLeave(stream), reason));
@@ -398,23 +408,23 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .toList();
         if (!evacuated.isEmpty()) {
             List<ServerName> arbiters = arbitersToRemove();
-            String arbiterRemark = arbiters.isEmpty() ? "" : Messages.format(", and %s [leaves|leave]", arbiters);
+            String arbiterRemark = arbiters.isEmpty() ? "" : Messages.format(", and %s [is|are] removed", arbiters);
             findings.warn(WarningKind.EVACUATION_ENDS, """
-                    This plan ends the evacuation of %s: streams and leaders come back%s. Do not apply it before the maintenance
-                    is over.""", evacuated, arbiterRemark);
+                This plan ends the drain of %s: streams and leaders move back%s. Do not apply it until the
+                maintenance is over.""", evacuated, arbiterRemark);
         }
     }
 
     private void addWarnings() {
         if (!leavingMembers.isEmpty() && !joiningMembers.isEmpty()) {
-            findings.addWarning(
-                    WarningKind.SEPARATE_ADDRESSES_NEEDED,
-                    "New servers start while those that leave still run, so each needs a host or ports of its own.");
+            findings.warn(
+                    WarningKind.SEPARATE_ADDRESSES_NEEDED, """
+                %s will start before %s [is|are] stopped. Check that they use different hosts or ports.""", ServerModel.names(joiningMembers), leavingMembers);
         }
         if (!leavingMembers.isEmpty()) {
             findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
-                    Do not start %s again: a removed server is not admitted under its name for some minutes, and its store is
-                    outdated.""", leavingMembers);
+                Do not restart %s after this plan. A removed server has outdated data, and the meta group
+                rejects its name for at least five minutes.""", leavingMembers);
         }
         if (change.settings().contains("cluster.routes")) {
             RouteAuthorization.describeRouteChange(context.cluster())
@@ -423,13 +433,12 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private String describeStrategy() {
-        String approach =
-                "All servers answer, and every stream has all of its replicas. Servers change one at a time. Several"
-                        + " streams can move at the same time.";
+        String approach = "All servers are up and all streams are fully replicated. Servers change one at a time;"
+                + " streams may change in parallel.";
         if (change.settings().isEmpty()) {
             return approach;
         }
-        return approach + " Settings of servers that change: " + Messages.quoteAll(change.settings()) + "."
+        return approach + " Changed server settings: " + Messages.quoteAll(change.settings()) + "."
                 + ObservedConfiguration.describe(change.observed());
     }
 }

@@ -80,23 +80,23 @@ final class StreamEditPlanner {
         boolean newerVersionAccepts = StreamUpdateRules.accepts(change, KnownVersions.newest());
         String version = newerVersionAccepts ? context.version() + " " : "";
         String upgradeAdvice = newerVersionAccepts
-                ? ", or upgrade first: `stretchc explain --versions` lists the versions that make it"
+                ? ", or upgrade first (`stretchc explain --versions` lists the versions that support this" + " change)"
                 : "";
         return Refusal.of(
                 Reason.UNSUPPORTED_CHANGE, """
-                    The stream `%s` cannot be changed as declared: %s. nats-server %sdoes not make this change to an existing
-                    stream.
+                Stream `%s` cannot be updated in place: %s. nats-server %sdoes not support this change on an
+                existing stream.
 
-                    Declare the value that the stream has%s. Or create a stream with another name, copy the messages into it
-                    (`sources`), and then delete this one.""", stream.id().path(), change.describe(), version, upgradeAdvice);
+                Revert the setting in the topology%s. To change it anyway, create a new stream that has this one
+                in `sources`, then delete this one.""", stream.id().path(), change.describe(), version, upgradeAdvice);
     }
 
     private Refusal refuseIncompatible(String conflict) {
         return Refusal.ofLiteral(
                 Reason.UNSUPPORTED_CHANGE, """
-                    The stream `%s` cannot be changed as declared: %s.
+                Stream `%s` has conflicting settings: %s.
 
-                    Declare values that fit together. `nats stream info %s` shows the settings that the stream has.""", stream.id().path(), conflict, ShellWord.quote(stream.name()));
+                Correct them in the topology. `nats stream info %s` shows the current settings.""", stream.id().path(), conflict, ShellWord.quote(stream.name()));
     }
 
     /**
@@ -115,7 +115,7 @@ final class StreamEditPlanner {
                 .filter(origin ->
                         origin.config().parsed().allowsDirect() != spec.config().mirrorDirect())
                 .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.quote(origin.name())
-                        + ", which has to be changed first, with `--target`");
+                        + "; change the origin first, with `--target`");
     }
 
     /** Adds the step if anything changes, with its warnings and its entry in the loss report. */
@@ -126,9 +126,7 @@ final class StreamEditPlanner {
         long messages = stream.state().maxOverReplicas(StreamState.Replica::messages);
         long bytes = stream.bytes();
         var reason = new StringJoiner(" ");
-        reason.add(details.stream()
-                .map(SettingChange::describe)
-                .collect(Collectors.joining(", ", "By the topology, ", ".")));
+        reason.add(details.stream().map(SettingChange::describe).collect(Collectors.joining(", ", "Changes ", ".")));
 
         List<SettingChange> deleting = details.stream()
                 .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))
@@ -139,8 +137,9 @@ final class StreamEditPlanner {
             reason.add(loss.reason());
             findings.warn(
                     WarningKind.MESSAGES_DELETED,
-                    "Messages of the %s that its new settings do not keep are deleted at once.",
-                    stream.label());
+                    "Stream `%s` immediately deletes the messages that its new settings do not retain. To"
+                            + " keep them, run `stretchc backup` first.",
+                    stream.id());
         }
         List<SettingChange> permanent =
                 details.stream().filter(StreamUpdateRules::isPermanent).toList();
@@ -149,7 +148,7 @@ final class StreamEditPlanner {
         disruptions.forEach(findings::addWarning);
 
         StepDraft step = steps.streams().edit(stream, changes);
-        String undo = "give it its former settings again";
+        String undo = "restore the previous settings";
         if (!deleting.isEmpty() || !permanent.isEmpty()) {
             step = step.irreversible();
         } else if (!disruptions.isEmpty()) {
@@ -162,19 +161,18 @@ final class StreamEditPlanner {
 
     private String explainPermanentChange(SettingChange change) {
         if (!StreamUpdateRules.promotesMirror(change)) {
-            return "nats-server never switches " + Messages.quote(change.name()) + " off again.";
+            return Messages.quote(change.name()) + " cannot be disabled once it is enabled.";
         }
-        String promotion =
-                "The mirror becomes an ordinary stream, which takes no more messages from its origin. It cannot"
-                        + " become a mirror again.";
+        String promotion = "The mirror becomes a regular stream, and stops receiving messages from its origin. It"
+                + " cannot become a mirror again.";
         long lag = stream.state().now().origins().stream()
                 .mapToLong(StreamState.Origin::lag)
                 .sum();
         if (lag == 0) {
             return promotion;
         }
-        return promotion + " It lacks " + Messages.formatCount(lag, "message")
-                + " of its origin now: while the origin is alive, let it copy them first.";
+        return promotion + " It is " + Messages.formatCount(lag, "message")
+                + " behind its origin: if the origin is up, let the mirror catch up first.";
     }
 
     /** Returns warnings about changes that publishers or consumers notice. */
@@ -183,8 +181,8 @@ final class StreamEditPlanner {
         List<String> uncovered = findUncoveredSubjects();
         if (!uncovered.isEmpty()) {
             warnings.add(PlanWarning.of(WarningKind.SUBJECTS_DROPPED, """
-                    The %s no longer takes all messages of %s: those that no other stream takes are not stored, and their
-                    publishers get an error.""", stream.label(), uncovered));
+                Stream `%s` will no longer store all messages on %s. Publishers get an error unless another
+                stream covers these subjects.""", stream.id(), uncovered));
         }
         List<String> changedSources = changes.stream()
                 .filter(change -> change.field().equals("sources")
@@ -194,8 +192,8 @@ final class StreamEditPlanner {
                 .toList();
         if (!changedSources.isEmpty()) {
             warnings.add(PlanWarning.of(WarningKind.SOURCED_MESSAGES_REPEATED, """
-                    The %s may store messages a second time: after the change of %s, nats-server can copy from the start
-                    of the origin again.""", stream.label(), changedSources));
+                Stream `%s` may store duplicates: after the change to %s, nats-server can source the origin
+                again from its first message.""", stream.id(), changedSources));
         }
         return warnings;
     }

@@ -9,9 +9,9 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.context.PlanPreconditions.Purpose;
-import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.Quorum;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,10 +40,11 @@ final class MetaGroupPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.JETSTREAM_DISABLED, """
-                    The meta group counts %s, but JetStream is off there, as with a full disk.
+                JetStream is disabled on %s. A full disk is a common cause: search the server log for
+                `DISABLED`.
 
-                    Look at the log (`DISABLED`) and the disk of the server, make room, and restart it with its store. If
-                    the store is gone for good, stop the server, then plan again.""", disabled));
+                Fix the cause and restart the server with its store. If the store is permanently lost, stop the
+                server and run this command again.""", disabled));
     }
 
     List<Refusal> checkLostSiteIsDown() {
@@ -56,14 +57,14 @@ final class MetaGroupPreconditions {
         List<ServerName> unreachable = context.filterUnreachable(context.declaredVoters());
         String alternative = "";
         if (!context.hasQuorum() && !unreachable.isEmpty()) {
-            alternative = " If only " + Messages.quoteAll(unreachable) + " should be given up: "
+            alternative = " To declare only " + Messages.quoteAll(unreachable) + " lost, run "
                     + SuggestedCommands.plan("--lost", List.of(FailureScope.encode(unreachable))) + ".";
         }
         return List.of(Refusal.of(Reason.LOST_SERVER_RUNNING, """
-                    The site `%s` was called lost, but these servers answer: %s.
+                Cannot fail over from %s: %s [is|are] up. If the outage is over, no failover is needed. If these
+                are stand-ins started by an unfinished plan, apply that plan again.
 
-                    If the site is back, nothing needs to be forced: see `stretchc status TOPOLOGY`. If it is to be given up, stop its
-                    servers first. If these are stand-ins of an unfinished plan, apply that plan again.%s""", context.failureScope(), running, alternative));
+                To fail over anyway, stop and fence these servers first.%s""", context.describeScope(), running, alternative));
     }
 
     /** The loss of an entire site needs a failover, not a fallback. */
@@ -71,9 +72,9 @@ final class MetaGroupPreconditions {
         return context.topology().sites().stream()
                 .filter(this::isDown)
                 .map(site -> Refusal.of(Reason.SITE_UNREACHABLE, """
-                    No server of the site `%s` answers, so this is the loss of a site.
+                Site `%s` is unreachable. Moving single replicas cannot recover from the loss of a site.
 
-                    %s""", site.name(), describeFailoverOptions(site)))
+                %s""", site.name(), describeFailoverOptions(site)))
                 .toList();
     }
 
@@ -87,12 +88,13 @@ final class MetaGroupPreconditions {
     private String describeFailoverOptions(Site site) {
         List<SiteName> name = List.of(site.name());
         if (context.declaredVoters(site).stream().noneMatch(context::isPeerOfAnyGroup)) {
-            return "It was given up. Bring it back first: " + SuggestedCommands.plan("restore --site", name) + ".";
+            return "The site was declared lost. Rebuild it first: "
+                    + SuggestedCommands.rebuild(context, "restore --site", name) + ".";
         }
         String ifTemporary = context.hasQuorum()
                 ? "Start its servers"
-                : "If it is expected back with its data: " + SuggestedCommands.plan("--away", name);
-        return ifTemporary + ". If it is gone for good: " + SuggestedCommands.plan("--lost", name) + ".";
+                : "If the outage is temporary, run " + SuggestedCommands.plan("--unavailable", name);
+        return ifTemporary + ". If the site is permanently lost, run " + SuggestedCommands.plan("--lost", name) + ".";
     }
 
     List<Refusal> checkSurvivorsExist() {
@@ -100,9 +102,9 @@ final class MetaGroupPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """
-                    No server outside the site `%s` answers with JetStream on.
+                No JetStream server is up apart from %s.
 
-                    Start the servers of the other sites first.""", context.failureScope()));
+                Start the other servers, then run this command again.""", context.describeScope()));
     }
 
     List<Refusal> checkMembershipIsKnown() {
@@ -110,15 +112,16 @@ final class MetaGroupPreconditions {
             return List.of();
         }
         String remedy = context.snapshot().meta().now().leader() != null
-                ? "Remove former members first: `stretchc plan purge TOPOLOGY`."
-                : "Name every server that has joined the cluster and is gone for good: `stretchc plan --lost"
-                        + " NAME,NAME TOPOLOGY`. Or use a topology that declares exactly the servers that have joined, such as the"
-                        + " one before the last change: `git show REV:FILE` prints it.";
+                ? "Remove the stale peers first: `stretchc plan purge TOPOLOGY`."
+                : "List every permanently lost server that had joined the cluster: `stretchc plan --lost"
+                        + " NAME,NAME TOPOLOGY`. If the topology changed recently, use its previous revision (`git"
+                        + " show REV:FILE`).";
         return List.of(Refusal.of(
                 Reason.MEMBERS_UNCLEAR, """
-                    The meta group counts %s members, but neither the topology nor the answers of the servers show which they are.
+                Cannot identify the peers of the meta group. It has %s, which does not match the topology or the
+                reachable servers.
 
-                    %s""", context.snapshot().meta().size(), remedy));
+                %s""", context.snapshot().meta().size(), remedy));
     }
 
     List<Refusal> checkLeaderExists() {
@@ -127,10 +130,10 @@ final class MetaGroupPreconditions {
         }
         if (context.snapshot().hasNoMetaGroup()) {
             return List.of(Refusal.of(Reason.NO_LEADER, """
-                    No server has JetStream yet, so there is no meta group that could wait for one of them.
+                There is no meta group yet, because no server has JetStream enabled.
 
-                    Start the servers with their compiled configurations by hand, one after another. `stretchc status TOPOLOGY`
-                    shows when they have a leader."""));
+                Start the servers manually with their compiled configurations, one at a time. `stretchc status
+                TOPOLOGY` shows when they have elected a leader."""));
         }
         // The leader's claim can be checked against a quorum only if the members are known, and a purge accepts it
         // anyway.
@@ -143,11 +146,11 @@ final class MetaGroupPreconditions {
         }
         String remedy = purpose == Purpose.RESTORE
                 ? SuggestedCommands.failOverFirst(context)
-                : "`stretchc status TOPOLOGY` says what brings it back.";
+                : "Run `stretchc status TOPOLOGY` for the next step.";
         return List.of(Refusal.of(Reason.NO_LEADER, """
-                    The meta group has no leader with enough followers.
+                The meta group has no leader or no quorum.
 
-                    %s""", remedy));
+                %s""", remedy));
     }
 
     /** While servers rejoin or restart, the meta group needs all its other members. */
@@ -166,15 +169,29 @@ final class MetaGroupPreconditions {
         boolean mayBelongToOtherCluster = context.sharesMetaGroup()
                 && missing.stream().allMatch(server -> context.model(server).isEmpty());
         String remedy = mayBelongToOtherCluster
-                ? "The topology does not have what is missing: it belongs to a connected cluster, or left this one."
-                        + " Start it there. If it is gone for good, plan with the topology of its own cluster. Only if no"
-                        + " topology has it: `stretchc plan --lost "
-                        + ShellWord.quote(FailureScope.encode(missing).text()) + " TOPOLOGY`."
-                : "Start what is missing with JetStream on, or give it up first: `stretchc status TOPOLOGY` says how.";
-        return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """
-                    There is no answer from %s, and this needs all members of the meta group.
+                ? "These servers are not in this topology, and may belong to a connected cluster. Start"
+                        + " them, or declare them lost with that cluster's topology. If no topology has them, run "
+                        + SuggestedCommands.plan("--lost", List.of(FailureScope.encode(missing))) + "."
+                : Messages.format("Start %s with JetStream enabled, then run this command again.", missing);
+        return List.of(Refusal.of(
+                Reason.SURVIVORS_MISSING,
+                """
+                %s %s [is|are] unreachable. This plan needs all peers of the meta group to be up.%s
 
-                    %s""", missing, remedy));
+                %s""",
+                missing.size() == 1 ? "Server" : "Servers",
+                missing,
+                describeImpactOf(missing),
+                remedy));
+    }
+
+    /** Lists the consequences of unreachable servers, which get no refusals of their own. */
+    private String describeImpactOf(Set<ServerName> unreachable) {
+        List<StreamAssessment> affected = context.streams(
+                        stream -> stream.peers().stream().anyMatch(unreachable::contains))
+                .toList();
+        String metaGroup = context.hasMetaLeader() ? "" : " The meta group has no leader.";
+        return affected.isEmpty() ? metaGroup : metaGroup + " " + StreamPreconditions.describeUnderReplicated(affected);
     }
 
     /**

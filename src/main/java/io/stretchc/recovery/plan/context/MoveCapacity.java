@@ -48,12 +48,12 @@ public final class MoveCapacity {
         return Optional.of(Refusal.of(
                 Reason.INSUFFICIENT_STORAGE,
                 """
-                    The %s is to move to %s and needs %s bytes there, but %s [has|have] no room: %s bytes would be needed in all, %s more
-                    than `max_file_store` allows.
+                Not enough storage to move stream `%s` to %s. It needs %s bytes per replica, so %s would use %s
+                bytes in total, %s more than `max_file_store`.
 
-                    Set `max_file_store` of %s to at least %s in the topology, compile, restart these servers one at a time with it, and
-                    plan again.""",
-                stream.label(),
+                In the topology, raise `max_file_store` of %s to at least %s. Then compile, restart these
+                servers one at a time, and run this command again.""",
+                stream.id(),
                 tags,
                 stream.requiredBytes(),
                 servers,

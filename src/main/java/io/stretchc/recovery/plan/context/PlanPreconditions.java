@@ -107,10 +107,25 @@ public final class PlanPreconditions {
                     .flatMap(check -> check.findRefusals().get().stream())
                     .toList();
             if (!refusals.isEmpty()) {
-                return refusals;
+                return withoutConsequences(refusals);
             }
         }
         return List.of();
+    }
+
+    /**
+     * A missing meta leader needs no instruction of its own if servers must be started anyway. A restore is the
+     * exception: there, it means that the failover must come first.
+     */
+    private List<Refusal> withoutConsequences(List<Refusal> refusals) {
+        boolean lacksServers =
+                refusals.stream().anyMatch(refusal -> refusal.reason() == Refusal.Reason.SURVIVORS_MISSING);
+        if (!lacksServers || purpose == RESTORE) {
+            return refusals;
+        }
+        return refusals.stream()
+                .filter(refusal -> refusal.reason() != Refusal.Reason.NO_LEADER)
+                .toList();
     }
 
     /** Returns all checks. Within a stage, their order is the order in which the operator sees the refusals. */
@@ -180,7 +195,8 @@ public final class PlanPreconditions {
                 onlyFor(rejoin::checkNoneWasReplaced, READMIT),
                 onlyFor(rejoin::checkAdmissionIsNeeded, READMIT),
                 onlyFor(rejoin::checkNoNeededHolderStops, READMIT),
-                onlyFor(rejoin::checkFailoverIsComplete, RESTORE, READMIT),
+                onlyFor(rejoin::checkFailoverIsComplete, RESTORE, READMIT));
+        List<Check> streamsAreSettled = List.of(
                 onlyFor(streams::checkTwoReplicaStreamsCanGrow, UPGRADE, CONVERGE_WITH_RESTARTS),
                 onlyFor(
                         streams::checkNoneIsMovingOrPartlyReplicated,
@@ -198,6 +214,7 @@ public final class PlanPreconditions {
                 streamLeadersAreSound,
                 serverNamesMatch,
                 stateFitsScenario,
+                streamsAreSettled,
                 techniqueExists);
     }
 

@@ -16,6 +16,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
@@ -166,6 +167,16 @@ public final class PlanningContext {
      */
     public SiteName failureScope() {
         return Objects.requireNonNull(failureScope);
+    }
+
+    /** Names the failure scope within a sentence, such as "site `us`" or "server `us_1`". */
+    public String describeScope() {
+        String scope = failureScope().text();
+        List<String> names = FailureScope.decode(failureScope());
+        if (names.size() > 1) {
+            return Messages.quoteAll(names);
+        }
+        return (models.containsKey(new ServerName(scope)) ? "server " : "site ") + Messages.quote(scope);
     }
 
     public boolean isSite(@Nullable SiteName other) {
@@ -515,8 +526,8 @@ public final class PlanningContext {
                 .toList();
     }
 
-    public List<String> streamNames(Predicate<StreamAssessment> filter) {
-        return streams(filter).map(StreamAssessment::name).toList();
+    public List<String> streamPaths(Predicate<StreamAssessment> filter) {
+        return streams(filter).map(StreamAssessment::path).toList();
     }
 
     public DeclaredStreamIndex declaredStreams() {

@@ -44,20 +44,19 @@ public record QuorumChoice(
             return chosen(
                     null,
                     List.of(),
-                    Messages.format(
-                            "The meta group has a leader, `%s`: no quorum needs to be forced.", context.metaLeader()));
+                    Messages.format("The meta group has a quorum, and its leader is `%s`.", context.metaLeader()));
         }
         if (context.hasQuorum()) {
             return chosen(null, List.of(), Messages.format("""
-                    %s of %s members answer, which is a majority: they elect a leader by themselves.""", reachableVotes, groupSize));
+                %s/%s peers of the meta group are up. That is a quorum, so they elect a leader without help.""", reachableVotes, groupSize));
         }
         List<ServerName> unreachable = context.unreachableMembersOutsideSite();
         if (unreachable.size() >= Quorum.of(groupSize)) {
             return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
-                    %s outside the site `%s` do not answer, and they are a majority. If they are only cut off, they go on
-                    without the servers that answer, and both sides would acknowledge messages.
+                A failover could cause split-brain. Apart from %s, a majority of the meta group is unreachable:
+                %s. If these servers are only partitioned, both sides would accept writes.
 
-                    Start them, or run `stretchc status TOPOLOGY` where they are.""", unreachable, context.failureScope()));
+                Start them, or run `stretchc status TOPOLOGY` from their side of the network.""", context.describeScope(), unreachable));
         }
         return new TechniqueSelector(context, context.version(), groupSize, reachableVotes).select();
     }
@@ -81,9 +80,9 @@ public record QuorumChoice(
             Technique best = Technique.bestOn(version);
             if (requested != null && !worksOnAllServers(requested)) {
                 return refused(Refusal.of(Reason.TECHNIQUE, """
-                    The technique `%s` does not work on nats-server %s.
+                The technique `%s` is not supported on nats-server %s.
 
-                    Leave `--technique` out, or give `%s`.""", requested.title(), version, best.title()));
+                Omit `--technique`, or pass `%s`.""", requested, version, best));
             }
             if (requested != null) {
                 return tryTechnique(requested);
@@ -124,15 +123,15 @@ public record QuorumChoice(
                 return refused(Refusal.ofLiteral(
                         Reason.STANDBYS_MISSING,
                         """
-                    nats-server %s needs %s empty [server with a new name|servers with new names] for a quorum of %s of %s
-                    members; outside the lost site the topology declares %s [arbiter|arbiters].
+                Not enough arbiters to restore the quorum. With %s/%s peers up, nats-server %s needs %s, but the
+                surviving sites declare %s.
 
-                    Declare %s more under `arbiters` of a surviving site; `stretchc arbiter TOPOLOGY --site %s --count %s`
-                    shows their configurations.""",
-                        version,
-                        needed,
+                Add %s under `arbiters` of a surviving site. `stretchc arbiter TOPOLOGY --site %s --count %s`
+                generates the configurations.""",
                         reachableVotes,
                         groupSize,
+                        version,
+                        needed,
                         available,
                         needed - available,
                         survivingSiteArgument(),
@@ -142,13 +141,13 @@ public record QuorumChoice(
             if (technique == Technique.ARBITER) {
                 return chosen(
                         technique, arbiters, Messages.format("""
-                    Up to nats-server 2.11 the vote of an empty server with a new name counts like any other: with %s, %s of
-                    %s members vote.""", names, reachableVotes + needed, groupSize + needed));
+                The quorum is restored by starting %s as [an arbiter|arbiters]: %s/%s peers of the meta group
+                are then up.""", names, reachableVotes + needed, groupSize + needed));
             }
             return chosen(technique, arbiters, Messages.format("""
-                    From nats-server 2.12.0 on, votes of empty servers count only if as many servers vote as the group has
-                    members: %s survivors and %s make up for all %s members. All of them must run at the same
-                    time.""", reachableVotes, names, groupSize));
+                The quorum is restored by starting %s. From nats-server 2.12.0, empty servers can vote only if
+                the voters equal the size of the meta group (%s), so they and all %s surviving peers must be up
+                at the same time.""", names, groupSize, reachableVotes));
         }
 
         /**
@@ -164,10 +163,10 @@ public record QuorumChoice(
             List<ServerName> unreachable = context.unreachableMembersOutsideSite();
             if (!unreachable.isEmpty()) {
                 return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
-                    Stand-ins are empty servers with the names of lost ones, and %s [does|do] not answer: two stand-ins can elect
-                    an empty leader while the only holder of a stream's data is down, and the data is then discarded.
+                Cannot start stand-ins while %s [is|are] unreachable. The empty stand-ins could elect a stream
+                leader without the server that has the data, which is then discarded.
 
-                    Start [it|them] first.""", unreachable));
+                Start [it|them], then run this command again.""", unreachable));
             }
             List<ServerName> lostMembers = context.metaMembersInSite();
             List<ServerModel> standIns = lostMembers.stream()
@@ -178,11 +177,11 @@ public record QuorumChoice(
                 return refused(refuseForMissingStandIns(lostMembers, uncovered));
             }
             String newNamesRemark =
-                    ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(version) ? ", and ignores servers with new names" : "";
+                    ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(version) ? " Arbiters do not work on this version." : "";
             return chosen(
                     Technique.STAND_INS, standIns, Messages.format("""
-                    nats-server %s counts the vote of an empty server only if every member votes%s, so each of the %s lost members
-                    needs a stand-in.""", version, newNamesRemark, lostMembers.size()));
+                The quorum is restored with %s [stand-in|stand-ins]: an empty standby server takes the name of
+                each lost peer. nats-server %s counts their votes only if every peer votes.%s""", lostMembers.size(), version, newNamesRemark));
         }
 
         private Optional<ServerModel> findStandIn(ServerName lostMember) {
@@ -196,18 +195,18 @@ public record QuorumChoice(
                     .flatMap(server -> context.model(server).stream())
                     .anyMatch(model -> !model.isDeclared());
             String remedy = needsOlderTopology
-                    ? "Plan with the topology from before, which has these servers and their stand-ins."
-                    : "If the lost servers can start, start them: then there is a quorum again. Otherwise, declare the"
-                            + " stand-ins under `stand_ins` of a surviving site, each with free ports: "
+                    ? "Use the previous topology, which declares these servers and their stand-ins."
+                    : "If the lost servers cannot be restarted, declare a stand-in for each under `stand_ins`"
+                            + " of a surviving site, with free ports: "
                             + SuggestedCommands.standInDeclaration(uncovered.get(0))
-                            + ". For servers, `stretchc arbiter TOPOLOGY --site " + survivingSiteArgument()
-                            + "` shows their configurations.";
+                            + ". `stretchc arbiter TOPOLOGY --site " + survivingSiteArgument()
+                            + "` generates the configurations.";
             Refusal refusal =
                     Refusal.ofLiteral(Reason.STANDBYS_MISSING, """
-                    nats-server %s counts the vote of an empty server only if every member votes, so each of the %s lost members
-                    needs a stand-in; outside the lost site, the topology declares none for %s.
+                No stand-in is declared for %s. To restore the quorum, nats-server %s needs one in a surviving
+                site for each lost peer (%s in total).
 
-                    %s""", version, lostMembers.size(), uncovered, remedy);
+                %s""", uncovered, version, lostMembers.size(), remedy);
             return needsOlderTopology ? refusal : refusal.withServersWithoutStandIn(uncovered);
         }
 
@@ -215,13 +214,13 @@ public record QuorumChoice(
             int votes = context.countVotes(context.votingMembers());
             if (votes < 2) {
                 return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
-                    Only one member answers, and a rescue with a quorum of 1 was never tested.
+                Only one peer of the meta group is up. META.RESCUE with a quorum of 1 is untested.
 
-                    Start another surviving member first."""));
+                Start another surviving server, then run this command again."""));
             }
             return chosen(Technique.RESCUE, List.of(), Messages.format("""
-                    nats-server 2.15 and later can lower the quorum for five minutes, here to %s of %s members. No further server is
-                    needed.""", votes, groupSize));
+                The quorum is restored with META.RESCUE, which lowers it to %s of %s peers for five minutes. No
+                standby server is needed.""", votes, groupSize));
         }
 
         /** Returns the name of a surviving site for a suggested command, or a placeholder. */

@@ -155,7 +155,7 @@ public final class Readmission {
 
     /** Returns the streams with one or two peers that are unavailable while a server restarts. */
     public List<String> streamsInterruptedBy(ServerName server) {
-        return context.streamNames(stream ->
+        return context.streamPaths(stream ->
                 stream.state().hasMember(server) && stream.state().members().size() <= 2);
     }
 

@@ -51,9 +51,10 @@ final class RejoinPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """
-                    The meta group does not count %s. A site can come back only to a cluster that is whole without it.
+                %s [is not a peer|are not peers] of the meta group. All other servers must be peers before a
+                site can rejoin.
 
-                    First make them members again: %s.""", removed, SuggestedCommands.plan("readmit", removed)));
+                Rejoin [it|them] first: %s.""", removed, SuggestedCommands.plan("readmit", removed)));
     }
 
     /** A server that was removed while it ran still replies, but holds nothing until it is a member again. */
@@ -65,13 +66,14 @@ final class RejoinPreconditions {
             return List.of();
         }
         String remedy = purpose == Purpose.FALLBACK
-                ? "Make it a member again: " + SuggestedCommands.plan("readmit", removed)
-                        + ". Or stop it, then plan again."
-                : "Stop it, and bring it back under a new name: raise `replacements` of the site.";
+                ? "Rejoin the meta group first: " + SuggestedCommands.plan("readmit", removed) + "."
+                : "Stop the server, and increase `replacements` of its site so that it can rejoin under a"
+                        + " new name.";
         return List.of(Refusal.of(Reason.REMOVED_WHILE_RUNNING, """
-                    %s answers with its JetStream off, like a server that was removed.
+                %s [is|are] up with JetStream disabled. This happens when a running server is removed from the
+                meta group.
 
-                    %s""", removed, remedy));
+                %s""", removed, remedy));
     }
 
     /** A stand-in and its original are the same Raft peer, so they must never run at the same time. */
@@ -87,18 +89,18 @@ final class RejoinPreconditions {
             return List.of();
         }
         Reason reason = Reason.UNFINISHED;
-        String remedy = "Bring that site back first; `stretchc status TOPOLOGY` says how.";
+        String remedy = "Complete the failback first. `stretchc status TOPOLOGY` shows the next step.";
         if (purpose == Purpose.RETURN || purpose == Purpose.READMIT) {
             List<String> sites =
                     standbys.stream().map(context::failureScopeOf).distinct().toList();
             reason = Reason.TECHNIQUE;
-            remedy = "Keep the lost servers stopped, and bring their site back under new names: "
-                    + SuggestedCommands.plan("restore --site", sites) + ".";
+            remedy = "Keep the lost servers stopped, and rebuild their site: "
+                    + SuggestedCommands.rebuild(context, "restore --site", sites) + ".";
         }
         return List.of(Refusal.of(reason, """
-                    Reserves stand in for a site that was lost: %s.
+                A failover is still active. Standby servers are running: %s.
 
-                    %s""", standbys, remedy));
+                %s""", standbys, remedy));
     }
 
     /** Empty peers that join a stream without a quorum can elect a leader among themselves, which discards the data. */
@@ -108,16 +110,16 @@ final class RejoinPreconditions {
                 || readmission().needsAdmission()
                 || !readmission().stoppedMembers().isEmpty();
         List<ServerName> deadMembers = isRestore ? findDeadMembersOfSite() : List.of();
-        List<String> withoutQuorum = context.streamNames(StreamAssessment::hasOnlyMinorityLeft);
+        List<String> withoutQuorum = context.streamPaths(StreamAssessment::hasOnlyMinorityLeft);
         if (!context.hasMetaLeader() || !startsServers || (deadMembers.isEmpty() && withoutQuorum.isEmpty())) {
             return List.of();
         }
         String problem = deadMembers.isEmpty()
-                ? "The majority of " + Messages.quoteAll(withoutQuorum) + " does not answer"
-                : "The meta group still counts " + Messages.quoteAll(deadMembers) + ", without an answer";
+                ? "Streams have no quorum: " + Messages.quoteAll(withoutQuorum)
+                : "The meta group still has unreachable peers: " + Messages.quoteAll(deadMembers);
         String remedy = isRestore
                 ? SuggestedCommands.failOverFirst(context)
-                : "Give it a majority first, with `stretchc plan --lost SERVER,SERVER TOPOLOGY`, or another placement.";
+                : "Fail over from their unreachable servers first: `stretchc plan --lost SERVER,SERVER" + " TOPOLOGY`.";
         return List.of(Refusal.of(Reason.UNFINISHED, """
                     %s.
 
@@ -136,12 +138,13 @@ final class RejoinPreconditions {
         if (returningServers.withoutReplacement().isEmpty()) {
             return List.of();
         }
-        String alternative = SuggestedCommands.planForSite("restore --same-names --site", context);
+        String alternative =
+                SuggestedCommands.rebuild(context, "restore --same-names --site", List.of(context.failureScope()));
         return List.of(Refusal.of(Reason.STANDBYS_MISSING, """
-                    The topology declares no replacement for %s, and a removed name is not admitted again.
+                No replacement is declared for %s. A removed server needs one to rejoin under a new name.
 
-                    Give the site `replacements: 1` or more in the topology, and compile; or bring the servers back under their
-                    old names: %s.""", returningServers.withoutReplacement(), alternative));
+                Set `replacements: 1` or higher for the site, and compile. To reuse the original names instead,
+                run %s.""", returningServers.withoutReplacement(), alternative));
     }
 
     /** Only a stand-in may run under a former name of the site. */
@@ -153,20 +156,22 @@ final class RejoinPreconditions {
             return List.of();
         }
         boolean stillMembers = originals.stream().anyMatch(context.reachableMembers()::contains);
-        String verb = stillMembers ? "was not" : "was";
-        String stopAdvice = stillMembers ? "" : "Stop them. ";
-        return List.of(Refusal.of(
-                stillMembers ? Reason.SITE_NOT_GIVEN_UP : Reason.FORMER_NAME_RUNNING,
-                """
-                    The site `%s` %s given up, and these servers answer: %s.
+        if (stillMembers) {
+            return List.of(Refusal.of(
+                    Reason.SITE_NOT_GIVEN_UP,
+                    """
+                There is nothing to rebuild: %s was not declared lost, and %s [is|are] up.
 
-                    %sIf the site was only away: %s. Do not stop a server that holds the only copy of something; see `stretchc
-                    status TOPOLOGY`.""",
-                context.failureScope(),
-                verb,
-                originals,
-                stopAdvice,
-                SuggestedCommands.planForSite("--away", context)));
+                To rejoin after a temporary outage, run %s.""",
+                    context.describeScope(),
+                    originals,
+                    SuggestedCommands.planForSite("--unavailable", context)));
+        }
+        return List.of(Refusal.of(Reason.FORMER_NAME_RUNNING, """
+                %s [is|are] running, although %s was declared lost.
+
+                Check with `stretchc status TOPOLOGY` that no stream has its only replica there. Then stop these
+                servers, and run this command again.""", originals, context.describeScope()));
     }
 
     // Return with the data
@@ -181,9 +186,10 @@ final class RejoinPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.CONFIGURATION_UNKNOWN, """
-                    %s [is a member|are members] that the topology no longer has, so no plan knows the configuration.
+                No configuration is known for %s. [It is a peer|They are peers] of the meta group, but no longer
+                in the topology.
 
-                    Start [it|them] with the store and the configuration of before, then plan again.""", undeclared));
+                Start [it|them] manually with the previous store and configuration, then run this command again.""", undeclared));
     }
 
     List<Refusal> checkSiteWasNotRemoved() {
@@ -192,22 +198,22 @@ final class RejoinPreconditions {
         if (!context.hasMetaLeader() || removed.isEmpty()) {
             return List.of();
         }
-        String cause = "a recovery was begun";
+        String cause = "A permanent failover has started";
         String remedy;
         if (removed.size() == returning.size()) {
-            cause = "the site was given up";
-            remedy = "Keep them stopped, and bring the site back under new names: "
-                    + SuggestedCommands.planForSite("restore --site", context);
+            cause = "The site was declared lost";
+            remedy = "Keep the old servers stopped, and rebuild the site: "
+                    + SuggestedCommands.rebuild(context, "restore --site", List.of(context.failureScope()));
         } else if (returning.stream().noneMatch(context::isReachable)) {
-            remedy = "Keep the site stopped, and finish the recovery: "
+            remedy = "Keep the site stopped, and complete the failover: "
                     + SuggestedCommands.planForSite("--lost", context);
         } else {
-            remedy = "Make them members again: " + SuggestedCommands.plan("readmit", removed);
+            remedy = "Rejoin the removed servers: " + SuggestedCommands.plan("readmit", removed);
         }
         return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
-                    The meta group no longer counts %s: %s.
+                %s [was|were] removed from the meta group. %s.
 
-                    %s.""", removed, cause, remedy));
+                %s.""", removed, cause, remedy));
     }
 
     List<Refusal> checkSiteRestoresQuorum() {
@@ -220,9 +226,9 @@ final class RejoinPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """
-                    With the site back, only %s of %s members answer, which is no majority.
+                The meta group would still have no quorum. Only %s/%s peers would be up after the rejoin.
 
-                    Start the other servers first.""", votes, groupSize));
+                Start the other servers, then run this command again.""", votes, groupSize));
     }
 
     // Readmission under the old names
@@ -233,9 +239,9 @@ final class RejoinPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.UNKNOWN_SERVER, """
-                    The topology has no server %s.
+                The topology has no server %s.
 
-                    Name one of %s.""", unknown, context.declaredVoters()));
+                Pass one of %s.""", unknown, context.declaredVoters()));
     }
 
     /** A server cannot rejoin if its replacement is a member, because both would have the same role. */
@@ -249,9 +255,9 @@ final class RejoinPreconditions {
                 String name = replacement.get().text();
                 String generation = name.substring(name.lastIndexOf('.') + 1);
                 refusals.add(Refusal.of(Reason.TECHNIQUE, """
-                    `%s` has replaced `%s` and is a member in its place.
+                `%s` has already replaced `%s` in the meta group.
 
-                    Keep it: set `generation: %s` at `%s` in the topology, and stop `%s`.""", replacement.get(), server, generation, server, server));
+                Set `generation: %s` for `%s` in the topology, and keep `%s` stopped.""", replacement.get(), server, generation, server, server));
             }
         }
         return refusals;
@@ -263,10 +269,10 @@ final class RejoinPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
-                    The meta group still counts %s, which do not answer: members need no readmission.
+                %s [is|are] unreachable, but still in the meta group.
 
-                    Start them with their stores; or, if a store is gone for good, remove the server first: `nats server
-                    raft peer-remove`.""", stopped));
+                Start [it|them] with the existing store. If a store is permanently lost, first remove its server
+                with `nats server raft peer-remove`.""", stopped));
     }
 
     /** While the holder of a stream is stopped, its empty peers could elect a leader and discard the messages. */
@@ -274,12 +280,13 @@ final class RejoinPreconditions {
         var refusals = new ArrayList<Refusal>();
         for (ServerName server : readmission().serversToStop()) {
             List<String> atRisk =
-                    context.streamNames(stream -> stream.holders().contains(server) && stream.hasEmptyPeer(context));
+                    context.streamPaths(stream -> stream.holders().contains(server) && stream.hasEmptyPeer(context));
             if (!atRisk.isEmpty()) {
                 refusals.add(Refusal.of(Reason.HOLDER_STILL_NEEDED, """
-                    `%s` must stop, but holds a copy of %s, of which another member that answers has none.
+                Server `%s` cannot be stopped yet. It has messages of %s that another peer has not received.
 
-                    Wait until the other members have their copies: `stretchc status TOPOLOGY` shows it.""", server, atRisk));
+                Wait until `stretchc status TOPOLOGY` shows all replicas as current, then run this command
+                again.""", server, atRisk));
             }
         }
         return refusals;
@@ -291,11 +298,11 @@ final class RejoinPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.NO_FOLLOWER_CAN_RESTART, """
-                    nats-server %s admits a removed name only after a follower was restarted and became leader, and each
-                    one is needed for the majority of the meta group or of a stream.
+                No follower can be restarted without losing a quorum. nats-server %s accepts a removed name only
+                after a restarted follower becomes the meta leader.
 
-                    Start the members that are away, and wait until streams are whole; or bring the server back under a
-                    new name (`replacements` of its site).""", context.version()));
+                Start the unreachable peers and wait until all streams are fully replicated. Alternatively, set
+                `replacements` for the site, so that the server can rejoin under a new name.""", context.version()));
     }
 
     private Readmission readmission() {

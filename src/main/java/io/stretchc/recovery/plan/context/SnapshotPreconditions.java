@@ -17,6 +17,7 @@ import io.stretchc.recovery.plan.context.PlanPreconditions.Purpose;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,9 +52,9 @@ final class SnapshotPreconditions {
                 .filter(site -> !site.equals(context.failureScope()))
                 .toList();
         return List.of(Refusal.of(Reason.UNKNOWN_SITE, """
-                    The topology has no site, and no server, %s, and no group counts such a server.
+                Unknown site or server: %s.
 
-                    Name a site, one of %s, or servers, joined by commas.""", unknown, otherSites));
+                Pass a site (%s), or a comma-separated list of servers.""", unknown, otherSites));
     }
 
     private List<ServerName> findUnknownNames() {
@@ -77,11 +78,11 @@ final class SnapshotPreconditions {
         }
         String problem = census.hasForeignClusters()
                 ? census.describeForeignClusters()
-                : "The servers that answer do not belong to the cluster " + Messages.quote(declaredName) + ".";
+                : "The reachable servers do not belong to cluster " + Messages.quote(declaredName) + ".";
         return List.of(Refusal.of(Reason.OTHER_CLUSTER, """
-                    %s
+                %s
 
-                    Check the connection options with `stretchc status TOPOLOGY`, and connect to servers of this cluster.""", problem));
+                Connect to a server of this cluster. `stretchc status TOPOLOGY` tests the connection options.""", problem));
     }
 
     List<Refusal> checkSingleMetaLeader() {
@@ -89,9 +90,9 @@ final class SnapshotPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.SPLIT_BRAIN, """
-                    More than one server claims to be the meta leader: %s.
+                Possible split-brain: %s all claim to be the meta leader.
 
-                    Try again in 20 s. If it stays like this, stop the servers of one side first.""", census.metaLeaderClaims()));
+                Run this command again in 20 s. If the conflict remains, stop the servers on one side first.""", census.metaLeaderClaims()));
     }
 
     List<Refusal> checkNoDuplicateNames() {
@@ -99,9 +100,9 @@ final class SnapshotPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.MEMBERS_UNCLEAR, """
-                    More than one process answers under the name %s.
+                More than one process is running as %s.
 
-                    Stop the process that should not run: `stretchc status TOPOLOGY` says which one, and on which host.""", census.duplicates()));
+                Stop the duplicate. `stretchc status TOPOLOGY` shows which one it is, and its host.""", census.duplicates()));
     }
 
     List<Refusal> checkNoPartition() {
@@ -109,11 +110,10 @@ final class SnapshotPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.PARTITIONED, """
-                    %s [is not lost: it accepts|are not lost: they accept] connections, but cannot be reached through the
-                    cluster.
+                %s [is|are] partitioned, not down. [It accepts|They accept] connections, but cannot be reached
+                through the cluster. A failover now would cause split-brain.
 
-                    Repair the link or the routes to [it|them], and do not force a quorum: with one on each side, each would
-                    acknowledge messages that the other loses. Only if this side has to go on alone, stop [it|them] first.""", census.partitioned()));
+                Repair the network link or the routes. To fail over anyway, stop [it|them] first.""", census.partitioned()));
     }
 
     List<Refusal> checkNoUndeclaredServers() {
@@ -126,10 +126,10 @@ final class SnapshotPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.UNDECLARED_SERVER, """
-                    The cluster has servers that the topology does not declare: %s.
+                Running servers are missing from the topology: %s.
 
-                    Use a topology that has them, such as the one before the last change: `git show REV:FILE` prints it. If
-                    they do not belong to the cluster, stop them.""", undeclared));
+                Use a topology that declares them, such as the previous revision (`git show REV:FILE`). If they
+                do not belong to the cluster, stop them.""", undeclared));
     }
 
     /**
@@ -142,10 +142,11 @@ final class SnapshotPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.UNDECLARED_SERVER, """
-                    This change would replace every server at once: the topology declares none of those that run (%s).
+                This change would replace every server at once. None of the running servers (%s) is in the
+                topology.
 
-                    Check that this is the right topology. To replace all servers, add the new ones and apply that; then
-                    remove the old ones.""", running));
+                Check that this is the right topology. To replace all servers, first add the new ones and apply,
+                then remove the old ones.""", running));
     }
 
     List<Refusal> checkVersionsAreSupported() {
@@ -154,9 +155,9 @@ final class SnapshotPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.VERSIONS, """
-                    nats-server %s answers. The oldest release with plans is %s.
+                nats-server %s is not supported. Plans need version %s or later.
 
-                    Recover by hand, then upgrade.""", unsupported, ServerFact.SUPPORTED.since()));
+                Recover the cluster manually, then upgrade it.""", unsupported, ServerFact.SUPPORTED.since()));
     }
 
     /** Versions differ in how they regain a quorum. That does not matter to a recovery that still has a meta leader. */
@@ -170,11 +171,14 @@ final class SnapshotPreconditions {
         if (procedures <= 1 || needsNoTechnique || census.unsupportedVersion() != null) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.MIXED_VERSIONS, """
-                    The servers run nats-server %s, which need different procedures.
+        return List.of(Refusal.of(
+                Reason.MIXED_VERSIONS,
+                """
+                Servers run mixed versions (%s) that need different failover procedures.
 
-                    First start all servers that answer on the same release. If no server is lost, `stretchc plan upgrade TOPOLOGY`
-                    does it one at a time.""", census.versions()));
+                Bring all reachable servers to the same version first. If all servers are up, run %s.""",
+                census.versions(),
+                SuggestedCommands.plan("--upgrade-to", List.of(Collections.max(census.versions())))));
     }
 
     /** The topology was validated for its declared version, but during an upgrade some servers run an older one. */
@@ -186,9 +190,10 @@ final class SnapshotPreconditions {
                     .orElse(List.of());
             if (!unknown.isEmpty()) {
                 return List.of(Refusal.of(Reason.VERSIONS, """
-                    `%s` would not start with its new configuration: it runs nats-server %s, which has no setting %s.
+                Server `%s` would not start with its new configuration. It runs nats-server %s, which does not
+                support %s.
 
-                    Remove the setting, and add it again when all servers are upgraded.""", model.name(), version.orElseThrow(), unknown));
+                Remove the setting from the topology until all servers are upgraded.""", model.name(), version.orElseThrow(), unknown));
             }
         }
         return List.of();
@@ -202,9 +207,9 @@ final class SnapshotPreconditions {
             return List.of();
         }
         return List.of(Refusal.of(Reason.OUTDATED_NAMES, """
-                    The topology does not have the names under which servers run now.
+                The server names in the topology are out of date.
 
-                    %s Then plan again.""", String.join(" ", renames)));
+                %s Then run this command again.""", String.join(" ", renames)));
     }
 
     List<Refusal> checkServersReportedStreams() {
@@ -214,9 +219,9 @@ final class SnapshotPreconditions {
         }
         return List.of(
                 Refusal.of(Reason.MEMBERS_UNCLEAR, """
-                    %s So it is unknown what is left of the streams.
+                The state of the streams is unknown. %s
 
-                    Try again in some seconds, best on a machine near the servers. Do not restart a server that may hold
-                    the only copy of something.""", ReachabilityText.describePartiallyObserved(partiallyObserved)));
+                Run this command again in a few seconds, preferably from a machine close to the servers. Do not
+                restart a server that may have the only replica of a stream.""", ReachabilityText.describePartiallyObserved(partiallyObserved)));
     }
 }

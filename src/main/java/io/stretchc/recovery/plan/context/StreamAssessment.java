@@ -7,7 +7,6 @@ import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
@@ -86,9 +85,9 @@ public record StreamAssessment(
         return state.name();
     }
 
-    /** Names the stream in a sentence, such as "stream `PAYMENTS/ORDERS`". */
-    public String label() {
-        return "stream " + Messages.quote(id.path());
+    /** Returns {@code ACCOUNT/STREAM}, as messages name the stream. */
+    public String path() {
+        return id.path();
     }
 
     /** Returns the placement tags of the observed configuration. */

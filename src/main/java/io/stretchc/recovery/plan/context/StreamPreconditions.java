@@ -1,19 +1,20 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.status.Invariant;
-import io.stretchc.cluster.status.Remedy;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * Checks that the streams are in a state that a plan can safely start from. Each method returns no refusal if its
  * check passes. {@link PlanPreconditions} decides which checks apply.
  */
 final class StreamPreconditions {
+    private static final int MAX_LISTED_STREAMS = 8;
+
     private final PlanningContext context;
     private final List<StreamId> selectedStreams;
 
@@ -28,10 +29,10 @@ final class StreamPreconditions {
                 .filter(stream -> isInvalidName(stream.name()) || isInvalidName(stream.account()))
                 .limit(1)
                 .map(stream -> Refusal.of(Reason.INCONSISTENT_SNAPSHOT, """
-                    The snapshot has the stream `%s` of the account `%s`, but no nats-server accepts control
-                    characters in a name.
+                The snapshot is invalid. Stream `%s` has an empty name or control characters, which nats-server
+                does not allow.
 
-                    Make a new snapshot with `stretchc observe -o FILE`.""", stream.name(), stream.account()))
+                Take a new snapshot with `stretchc observe -o FILE`.""", StreamId.of(stream)))
                 .toList();
     }
 
@@ -46,11 +47,11 @@ final class StreamPreconditions {
                 .map(stream -> Refusal.of(
                         Reason.NOT_SERVED,
                         """
-                    Servers have the %s, but do not serve it: `%s`.
+                Stream `%s` is offline. Its servers report: `%s`. Its data is still in their stores, so do not
+                delete or restore it.
 
-                    Start these servers on the release that they ran before, then plan again. Do not delete or
-                    restore the stream: its copies are in their stores.""",
-                        stream.label(),
+                Start these servers with the version that they ran before, then run this command again.""",
+                        stream.id(),
                         stream.state().now().offlineReason()))
                 .toList();
     }
@@ -59,9 +60,10 @@ final class StreamPreconditions {
     List<Refusal> checkNoLeaderIsBehind() {
         return context.streams(StreamAssessment::isLeaderBehind)
                 .map(stream -> Refusal.of(Reason.LEADER_BEHIND, """
-                    The leader of the %s lacks messages that `%s` has. They would be lost if the stream moved.
+                The leader of stream `%s` is missing messages. Only `%s` is known to have them, and they would
+                be lost if the stream moved.
 
-                    First make that copy lead again: `stretchc plan refill TOPOLOGY`.""", stream.label(), stream.serverAheadOfLeader()))
+                Repair the stream first: `stretchc plan TOPOLOGY`.""", stream.id(), stream.serverAheadOfLeader()))
                 .toList();
     }
 
@@ -74,7 +76,7 @@ final class StreamPreconditions {
                         stream -> stream.leader() == null && stream.hasQuorum() && !hasHolderWithFullStorage(stream))
                 .map(stream -> new Refusal(
                         Reason.STREAM_WITHOUT_LEADER,
-                        "The " + stream.label() + " has no leader.",
+                        Messages.format("Stream `%s` has no leader.", stream.id()),
                         Invariant.IV204.suggestedRemedy()))
                 .toList();
     }
@@ -89,10 +91,10 @@ final class StreamPreconditions {
         return selectedStreams.stream()
                 .filter(selected -> context.streams(List.of(selected)).isEmpty())
                 .map(selected -> Refusal.of(Reason.UNKNOWN_STREAM, """
-                    There is no stream `%s` of the account `%s`.
+                Stream `%s` does not exist.
 
-                    Name it as ACCOUNT/STREAM, as `stretchc status TOPOLOGY` does, or leave out `--stream` for all
-                    streams.""", selected.name(), selected.account()))
+                Pass it as ACCOUNT/STREAM, as shown by `stretchc status TOPOLOGY`, or omit `--stream` to select
+                all streams.""", selected))
                 .toList();
     }
 
@@ -101,29 +103,42 @@ final class StreamPreconditions {
         PlacementSearch placements = PlacementSearch.amongSurvivors(context);
         return context.streams(stream -> stream.replicas() == 2 && !placements.canHold(stream.tags(), 3))
                 .map(stream -> Refusal.of(Reason.NO_THIRD_REPLICA, """
-                    The %s has two replicas, and needs both to accept writes. No third server can hold it while one of them
-                    restarts.
+                Stream `%s` would reject writes during the rolling restart. It has two replicas, and no server
+                is available for a temporary third.
 
-                    Give a third server the tags of its placement, %s, and a unique tag of its own.""", stream.label(), stream.tags()))
+                Give a third server its placement tags (%s) and a distinct unique tag.""", stream.id(), stream.tags()))
                 .toList();
     }
 
     List<Refusal> checkNoneIsMovingOrPartlyReplicated() {
-        var remedy = new Remedy(
-                "Plan again when it is whole: `stretchc status --watch TOPOLOGY` shows it, and what is wrong.");
-        var refusals = new ArrayList<Refusal>();
-        for (StreamAssessment stream : context.streams()) {
-            if (stream.isMoving()) {
-                refusals.add(new Refusal(
-                        Reason.STREAM_NOT_SETTLED,
-                        "The " + stream.label() + " is being moved to other servers.",
-                        remedy));
-            } else if (stream.replicas() > 2 && stream.isDegraded() && !stream.hasNoSurvivor()) {
-                String problem = "The " + stream.label() + " has "
-                        + stream.holders().size() + " of " + stream.replicas() + " replicas.";
-                refusals.add(new Refusal(Reason.STREAM_NOT_SETTLED, problem, remedy));
-            }
+        List<String> moving = context.streamPaths(StreamAssessment::isMoving);
+        List<StreamAssessment> underReplicated = context.streams(stream ->
+                        !stream.isMoving() && stream.replicas() > 2 && stream.isDegraded() && !stream.hasNoSurvivor())
+                .toList();
+        if (moving.isEmpty() && underReplicated.isEmpty()) {
+            return List.of();
         }
-        return refusals;
+        var problem = new StringJoiner(" ").add("Not all streams are fully replicated.");
+        if (!moving.isEmpty()) {
+            problem.add(Messages.format("Streams being moved: %s.", moving));
+        }
+        if (!underReplicated.isEmpty()) {
+            problem.add(describeUnderReplicated(underReplicated));
+        }
+        return List.of(Refusal.of(Reason.STREAM_NOT_SETTLED, """
+                %s
+
+                Wait until `stretchc status --watch TOPOLOGY` shows all replicas as current, then run this
+                command again.""", problem));
+    }
+
+    /** Returns a sentence that lists streams with their reachable and configured replicas. */
+    static String describeUnderReplicated(List<StreamAssessment> streams) {
+        List<String> entries = streams.stream()
+                .map(stream -> Messages.format(
+                        "`%s` (%s/%s)", stream.id(), stream.holders().size(), stream.replicas()))
+                .toList();
+        return "Under-replicated streams: " + Messages.joinAbbreviated(entries, MAX_LISTED_STREAMS, MAX_LISTED_STREAMS)
+                + ".";
     }
 }

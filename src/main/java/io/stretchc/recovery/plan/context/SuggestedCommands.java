@@ -25,6 +25,15 @@ public final class SuggestedCommands {
         return "`" + PLAN_COMMAND + arguments + quotedNames + " TOPOLOGY`";
     }
 
+    /**
+     * Formats the command that rebuilds a site after a failover. Plain {@code plan} selects that scenario, unless a peer
+     * of the meta group is unreachable: it then asks about that peer first, and the subcommand is needed.
+     */
+    static String rebuild(PlanningContext context, String subcommand, Collection<?> sites) {
+        boolean allPeersAreUp = context.filterUnreachable(context.metaMembers()).isEmpty();
+        return allPeersAreUp ? "`" + PLAN_COMMAND + "TOPOLOGY`" : plan(subcommand, sites);
+    }
+
     /** Formats {@code stretchc plan} with its arguments and the site that the plan is about. */
     public static String planForSite(String arguments, PlanningContext context) {
         return plan(arguments, List.of(context.failureScope()));
@@ -33,8 +42,10 @@ public final class SuggestedCommands {
     /** Returns the advice to fail over from the site before it is restored. */
     public static String failOverFirst(PlanningContext context) {
         boolean noneRemoved = context.metaMembers().containsAll(context.declaredVotersInSite());
-        String alternative = noneRemoved ? "; or, if it was only away, " + planForSite("--away", context) : "";
-        return "Give the site up first: " + planForSite("--lost", context) + alternative + ".";
+        String alternative = noneRemoved
+                ? " If the outage is temporary, run " + planForSite("--unavailable", context) + " instead."
+                : "";
+        return "Fail over first: " + planForSite("--lost", context) + "." + alternative;
     }
 
     /** Formats the topology line that declares a stand-in for a server. */

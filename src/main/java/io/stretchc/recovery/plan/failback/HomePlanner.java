@@ -123,7 +123,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                     .forEach(obstacle -> findings.addRefusal(new Refusal(
                             Reason.NOT_READY_TO_REJOIN,
                             obstacle,
-                            "Start the servers of its placement, then plan again.")));
+                            "Start the servers of its placement, then run this command again.")));
         }
     }
 
@@ -141,27 +141,24 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                 ? candidates.size() < stream.replicas()
                 : Lists.without(candidates, stream.peers()).size() < peersToLeave.size();
         if (!stream.hasQuorum()) {
-            addObstacle(stream, "most of its replicas do not answer");
+            addObstacle(stream, "it has no quorum");
         } else if (lacksServers) {
             addObstacle(
                     stream,
                     Messages.format(
-                            "its placement %s has %s servers that answer for %s replicas",
+                            "its placement %s has %s reachable [server|servers] for %s replicas",
                             tags, candidates.size(), stream.replicas()));
         } else if (placements.matchesUnavailableServer(tags)) {
             addObstacle(
                     stream,
-                    Messages.format(
-                            "a server of its placement %s does not answer, but could be given a replica", tags));
+                    Messages.format("a replica could be assigned to an unreachable server of its placement %s", tags));
         } else if (!changesPlacement && stream.isDegraded()) {
-            addObstacle(stream, "not all of its replicas answer");
+            addObstacle(stream, "some of its replicas are unreachable");
         } else {
             String cause = changesPlacement
-                    ? "It goes home to its placement"
-                    : "It is on " + Messages.quoteAll(peersToLeave) + " without its tags";
-            String reason = Messages.format(
-                    "%s, and has a quorum, so this is an ordinary move of %s bytes for each replica.",
-                    cause, stream.bytes());
+                    ? "The stream returns to its preferred placement"
+                    : "The stream's placement no longer matches " + Messages.quoteAll(peersToLeave);
+            String reason = Messages.format("%s. The move transfers %s bytes per replica.", cause, stream.bytes());
             goals.put(stream, new Goal(tags, stream.replicas(), peersToLeave, reason));
         }
     }
@@ -179,7 +176,8 @@ public final class HomePlanner extends AbstractScenarioPlanner {
     }
 
     private void addObstacle(StreamAssessment stream, String cause) {
-        obstacles.add("The " + stream.label() + " is not at home, and stays where it is: " + cause + ".");
+        obstacles.add(
+                Messages.format("Stream `%s` cannot return to its preferred placement yet: %s.", stream.id(), cause));
     }
 
     /**
@@ -194,7 +192,9 @@ public final class HomePlanner extends AbstractScenarioPlanner {
             goals.remove(stream);
             addObstacle(
                     stream,
-                    Messages.format("it could be given to a server that still has lent tags: %s", serversKeepingTags));
+                    Messages.format(
+                            "a replica could be assigned to a server that still has temporary tags (%s)",
+                            serversKeepingTags));
             keepTagsFor(stream);
             blocked = findBlockedStream();
         }
@@ -243,7 +243,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         if (scope == Scope.EVERYTHING) {
             awaitStreams(
                     selectedStreams.stream().filter(this::mustCatchUpBeforeLeaderMove),
-                    "Its leader can come home only when the replicas there are current.");
+                    "The replicas in the preferred site must be current before the leader moves there.");
             resumeStalledCopies();
             unknownHomes = PlacementWarnings.describeUnknownHomes(context, placements, selectedStreams);
         }
@@ -253,12 +253,12 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         for (ServerName server : serversKeepingTags) {
             findings.warn(
                     WarningKind.TEMPORARY_TAGS,
-                    "`%s` keeps %s, which it was lent: streams that stay there need these tags.",
+                    "`%s` keeps the temporary tags %s, because streams still need them. Run `stretchc plan"
+                            + " TOPOLOGY` again when all servers are up.",
                     server,
                     temporaryTags.get(server));
         }
-        String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
-                + ", and every stream that comes home has a majority, so these are ordinary moves.";
+        String strategy = "The meta group and every stream that moves have a quorum, so no data is at risk.";
         LeaderScope leaders = scope == Scope.EVERYTHING ? LeaderScope.ALL : LeaderScope.INVOLVED_STREAMS;
         return finishWithLeadersAndVerification(leaders, strategy, explainNothingToDo(unknownHomes));
     }
@@ -266,9 +266,10 @@ public final class HomePlanner extends AbstractScenarioPlanner {
     private void removeTemporaryTags(ServerName server) {
         ServerModel model = context.model(server).orElseThrow();
         steps.servers()
-                .retag(model, model.tags(), "lend it them again: `stretchc plan fallback`")
-                .addWithReason("It gives back " + Messages.quoteAll(temporaryTags.getOrDefault(server, List.of()))
-                        + ". Its configuration is the compiled one again. No stream moves by that.");
+                .retag(model, model.tags(), "add the temporary tags again")
+                .addWithReason(
+                        "Removes the temporary tags " + Messages.quoteAll(temporaryTags.getOrDefault(server, List.of()))
+                                + ", which restores the compiled configuration. No stream moves in this step.");
     }
 
     private boolean mustCatchUpBeforeLeaderMove(StreamAssessment stream) {
@@ -313,12 +314,12 @@ public final class HomePlanner extends AbstractScenarioPlanner {
     private String explainNothingToDo(Optional<PlanWarning> unknownHomes) {
         String remark = unknownHomes.map(warning -> " " + warning.text()).orElse("");
         if (!obstacles.isEmpty()) {
-            return "Nothing can come home now. " + summarize(obstacles) + remark;
+            return "No stream can be moved back yet. " + summarize(obstacles) + remark;
         }
         if (scope == Scope.UNDO_FALLBACK) {
-            return "No stream is on a fallback of its placement, and no tag is lent.";
+            return "No stream is on a fallback placement, and no server has temporary tags.";
         }
         String streams = unknownHomes.isEmpty() ? "Every stream" : "Every declared stream";
-        return streams + " and every leader is at home, and no tag is lent." + remark;
+        return streams + " and leader is in its preferred placement, and no server has temporary tags." + remark;
     }
 }

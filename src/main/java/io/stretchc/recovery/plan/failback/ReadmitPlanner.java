@@ -69,11 +69,11 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
             admitRemovedServers(currentMembers);
         }
         String awaitMembersReason =
-                "Only the leader's own list proves the admission. No stream moves before all servers that can hold one"
-                        + " are current members.";
-        String nothingToDoReason = Messages.quoteAllWithSuffix(
-                        readmission.requestedServers(), " is a current member", " are current members")
-                + " of the meta group, and streams and leaders are at home.";
+                "Only the meta leader's peer list confirms that a server has rejoined. Streams move after"
+                        + " all servers are current.";
+        String nothingToDoReason =
+                Messages.quoteAllWithSuffix(readmission.requestedServers(), " is a current peer", " are current peers")
+                        + " of the meta group, and all streams and leaders are in their preferred placement.";
         return finishFailback(awaitMembersReason, describeStrategy(), nothingToDoReason);
     }
 
@@ -82,7 +82,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         List<ServerName> others = Lists.without(finalHosts(), List.of(name));
         steps.cluster()
                 .moveMetaLeader(context.preferredLeaders(others), "lead-meta-off-" + name)
-                .addWithReason("A server that is stopped must not lead.");
+                .addWithReason("The meta leader must not be on a server that is about to stop.");
         steps.servers()
                 .stopTemporarily(name, Role.STAND_IN)
                 .requires(
@@ -92,8 +92,8 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
                         new QuorumWithout(name))
                 .requires(conditionsForEmptyStart(others))
                 .addWithReason(
-                        "It stands in for a server of the same name, and two processes of one name must not run at"
-                                + " the same time. The member stays.");
+                        "A stand-in and its original have the same name, so they must never run at the same time."
+                                + " The peer stays in the meta group.");
         startMember(original);
     }
 
@@ -107,14 +107,12 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         if (store == Store.EMPTY) {
             start.irreversible()
                     .addWithReason(
-                            "Its name was never removed, so it is admitted at once. It comes empty, since the others"
-                                    + " went on without it, and gets its data from them.");
+                            "The server is still a peer, so it rejoins immediately. Its old data is outdated after"
+                                    + " the failover, so it starts empty and replicates from the others.");
         } else {
-            start.addWithReason(
-                    "It is still a member, so it starts with its store, and gets from the others what it missed.");
+            start.addWithReason("The server is still a peer, so it starts with its existing store and catches up.");
         }
-        String reason =
-                "No other server is stopped before " + Messages.quote(name) + " has the messages of the stream.";
+        String reason = "The replica on " + Messages.quote(name) + " must be current before the next server stops.";
         awaitStreams(unmovedStreamsOn(name), reason);
     }
 
@@ -124,7 +122,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
                     .stopTemporarily(server, Role.SERVER)
                     .requires(context.isMetaMember(server) ? new JetStreamDisabled(server) : new NotMetaMember(server))
                     .addWithReason(
-                            "It was refused, or removed while it ran. It must start again, with the right store.");
+                            "The server was rejected or removed while running. It must restart with the correct store.");
         }
         var leaderAdmits = new ArrayList<Condition>(List.of(new MetaLeaderElected()));
         ServerName follower = readmission.followerToRestart();
@@ -146,15 +144,15 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
     }
 
     private void restartAndMakeLeader(ServerName follower, List<ServerName> currentMembers) {
-        String duration = readmission.removedNamesExpire() ? "for five minutes" : "until it is restarted";
+        String duration = readmission.removedNamesExpire() ? "for five minutes" : "until it restarts";
         steps.servers()
                 .restart(follower, Lists.without(currentMembers, List.of(follower)))
-                .addWithReason("Every member remembers removed names in its memory, " + duration
-                        + ", and a leader that remembers a name refuses it. Of the followers, this one has the fewest"
-                        + " streams; those of three replicas or more keep their majority meanwhile.");
+                .addWithReason("The meta leader rejects a removed name " + duration
+                        + ". A restart clears that list on this follower, chosen because it affects the fewest"
+                        + " streams. Streams with three or more replicas keep their quorum.");
         steps.cluster()
                 .moveMetaLeader(List.of(follower), "lead-meta-" + follower)
-                .addWithReason("Only the leader's memory counts, and this server has forgotten the removal.");
+                .addWithReason("This server has just restarted, so as the meta leader it accepts the removed names.");
     }
 
     /**
@@ -169,15 +167,13 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
     }
 
     private void startRemovedServer(ServerModel server, List<Condition> preconditions) {
-        String delay = readmission.followerToRestart() == null
-                ? " It is admitted five minutes after its removal at the latest."
-                : "";
+        String delay = readmission.followerToRestart() == null ? " It can rejoin five minutes after its removal." : "";
         if (readmission.keepsStores()) {
             steps.servers()
                     .start(server, Store.KEPT, Readiness.CURRENT_MEMBER)
                     .requires(preconditions)
                     .addWithReason(
-                            "It keeps its store, as requested; what the others decided meanwhile replaces its data."
+                            "The server keeps its store, as requested. Newer data from the other peers overwrites it."
                                     + delay);
         } else {
             steps.servers()
@@ -185,52 +181,50 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
                     .requires(preconditions)
                     .irreversible()
                     .addWithReason(
-                            "Its store is emptied: the others went on without it, so its data would be reset anyway,"
-                                    + " and with an old store it would vote for a state that is long gone." + delay);
+                            "The server starts with an empty store, because it would otherwise vote with outdated"
+                                    + " state. The other peers would overwrite its old data anyway." + delay);
         }
     }
 
     private String describeStrategy() {
         if (!readmission.needsAdmission() && readmission.replacedByStandIn().isEmpty()) {
-            return "All of these servers are current members already, so none is stopped or emptied; it only remains"
-                    + " that streams and leaders come home.";
+            return "These servers are already current peers, so none is stopped or emptied. Only streams and"
+                    + " leaders move to their preferred placement.";
         }
         if (!readmission.needsAdmission()) {
-            return "Stand-ins are members under the names of the servers that come back. The servers replace them one"
-                    + " at a time, and no name needs to be admitted.";
+            return "The original servers replace their stand-ins one at a time. They have the same names, so"
+                    + " the peers of the meta group do not change.";
         }
         ServerName follower = readmission.followerToRestart();
         if (follower == null) {
             return "nats-server " + context.version()
-                    + " admits a removed name five minutes after its removal. A follower"
-                    + " that is restarted and leads would admit it at once, but none can be restarted without costing the"
-                    + " meta group or a stream its majority.";
+                    + " accepts a removed name after five minutes, and the plan waits for that. Restarting a"
+                    + " follower would be faster, but would cost the meta group or a stream its quorum.";
         }
-        String duration = readmission.removedNamesExpire() ? "for five minutes" : "for good";
+        String duration = readmission.removedNamesExpire() ? "for five minutes" : "until the meta leader restarts";
         return Messages.format("""
-                    nats-server %s remembers removed names %s, in the memory of each member. One follower, `%s`, is restarted, becomes
-                    leader, and admits them at once.""", context.version(), duration, follower);
+                nats-server %s rejects removed names %s. Follower `%s` is therefore restarted and made the meta
+                leader, which accepts them immediately.""", context.version(), duration, follower);
     }
 
     @Override
     protected void addScenarioWarnings() {
         if (readmission.needsAdmission() && !readmission.healthyMembers().isEmpty()) {
             findings.warn(WarningKind.ALREADY_MEMBER, """
-                    %s [is a member|are members] of the meta group, and [answers|answer]: nothing changes for
-                    [it|them].""", readmission.healthyMembers());
+                %s [is already a running peer|are already running peers] of the meta group, and will not be
+                changed.""", readmission.healthyMembers());
         }
         if (!readmission.keepsStores()) {
             warnAboutEmptiedStores();
         } else if (readmission.needsAdmission()) {
             findings.warn(WarningKind.OLD_STORES_KEPT, """
-                    With their old stores, servers vote for what they knew before they were removed. If the others went on without
-                    them, as after a recovery, empty stores are safer.""");
+                Servers that keep their stores vote with the state from before their removal. After a failover,
+                omit `--keep-stores`: empty stores are safer.""");
         }
         ServerName follower = readmission.followerToRestart();
         if (follower != null && !readmission.streamsInterruptedBy(follower).isEmpty()) {
             findings.warn(WarningKind.STREAM_INTERRUPTED, """
-                    While `%s` is restarted, %s [has|have] no majority elsewhere, and cannot be used for some
-                    seconds.""", follower, readmission.streamsInterruptedBy(follower));
+                While `%s` restarts, %s will be unavailable for a few seconds.""", follower, readmission.streamsInterruptedBy(follower));
         }
     }
 
@@ -243,8 +237,8 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         warnAboutOldStores(emptied);
         if (!streamsWithoutSurvivor().isEmpty()) {
             findings.warn(WarningKind.STREAM_REVIVED_EMPTY, """
-                    No server that answers has a copy of %s: the stores that are emptied may hold the last copy, and a stream that
-                    is still listed comes back EMPTY and accepts writes.""", streamsWithoutSurvivor());
+                %s may lose [its|their] last replica, and come back EMPTY and accept writes: no reachable server
+                has one. Back up the old stores before they are emptied.""", streamsWithoutSurvivor());
         }
     }
 }

@@ -47,8 +47,7 @@ public final class RestorePlanner extends StreamFailbackPlanner {
     protected PlanResult buildSteps() {
         if (returningServers.isSiteIntact(context)) {
             return new PlanResult.NothingToDo(Messages.format("""
-                    All servers of the site `%s` answer and are members of the meta group under their old names: the site was not
-                    given up.""", context.failureScope()));
+                There is nothing to rebuild: %s was not declared lost, and is up and in the meta group.""", context.describeScope()));
         }
         List<ServerName> mustBeDown = Lists.without(returningServers.formerNames(), returningServers.standIns());
         steps.cluster().addPreflightCheck(context.filterReachable(finalHosts()), mustBeDown);
@@ -58,30 +57,25 @@ public final class RestorePlanner extends StreamFailbackPlanner {
                     .start(server, Store.EMPTY, Readiness.CURRENT_MEMBER)
                     .requires(new MetaLeaderElected())
                     .addWithReason(
-                            "It comes back empty, under a name that was never removed, and joins the meta group by itself.");
+                            "The replacement starts empty under a new name, because the meta group rejects removed names.");
         }
-        String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
-                + ": the site joins under new names, and no quorum needs to be forced.";
-        String nothingToDoReason = "The servers of the site " + Messages.quote(context.failureScope())
-                + " are current members under new names, streams and leaders are at home, and nothing is left"
-                + " of the reserves that stood in for them.";
-        return finishFailback(
-                "No stream moves before all servers that can hold one are current members.",
-                strategy,
-                nothingToDoReason);
+        String strategy =
+                "The meta group has a quorum. Empty replacements join under new names, then streams and leaders move back.";
+        String nothingToDoReason = "The failback of " + context.describeScope()
+                + " is complete: its replacements are current peers, streams and leaders are in their"
+                + " preferred placement, and no standby server is left.";
+        return finishFailback("All servers must be current peers before streams move.", strategy, nothingToDoReason);
     }
 
     @Override
     protected void addScenarioWarnings() {
         findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
-                    Never start a server under a former name of the site, %s: a removed name is not admitted, and until this plan is done
-                    a stand-in may have it.""", returningServers.formerNames());
+                Do not start the old %s again. The meta group rejects removed names, and a stand-in may be using
+                the same name.""", returningServers.formerNames());
         warnAboutOldStores(returningServers.formerNames());
-        findings.addWarning(
-                WarningKind.NO_CHANGES_DURING_PLAN,
-                "Until this plan is done, stop no stand-in and no arbiter by hand, and change no stream's placement.");
+
         findings.addWarning(
                 WarningKind.TOPOLOGY_UPDATE_NEEDED,
-                "Afterwards, update the topology: increase `generation` of the servers of the site by one.");
+                "After this plan, increase `generation` by one for each rebuilt server in the topology.");
     }
 }

@@ -3,7 +3,6 @@ package io.stretchc.recovery.plan.failback;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
@@ -15,6 +14,7 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.MetaCondition.NaturalQuorum;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.TreeSet;
@@ -59,15 +59,13 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
             steps.servers()
                     .start(server, Store.KEPT, Readiness.REACHABLE)
                     .requires(mustExcludeRescue ? List.of(new NaturalQuorum()) : List.of())
-                    .addWithReason(
-                            "It is still a member, and comes back with its data. Its store must not be emptied.");
+                    .addWithReason("The server is still a peer, and rejoins with its data. Do not empty its store.");
         }
         var members = new TreeSet<ServerName>(context.reachableMembers());
         members.addAll(returningServers.names());
         steps.cluster()
                 .awaitCurrentMembers(members)
-                .addWithReason(
-                        "No reserve leaves before all servers of the site have what the group decided meanwhile.");
+                .addWithReason("The returning servers must catch up before any standby server is removed.");
         context.streams(StreamAssessment::isBehind).forEach(this::awaitCatchUp);
         removeServers(returningServers.temporaryServers(context));
         if (siteAlreadyRuns) {
@@ -75,17 +73,15 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         }
 
         reportMissingStreams();
-        findings.warn(WarningKind.OLD_STORES_REQUIRED, """
-                    Start the servers of the site with their old stores. Empty servers can elect a leader without those that hold the
-                    data, which is then discarded.""");
-        findings.addWarning(
-                WarningKind.NO_CHANGES_DURING_PLAN,
-                "Until this plan is done, remove no server, change no stream's placement, and request no rescue.");
-        String strategy =
-                "No server was removed: those that come back are still members. Reserves that took their place leave,"
-                        + " if there are any.";
-        String nothingToDoReason = "Every server of the site " + Messages.quote(context.failureScope())
-                + " is a current member, all streams are whole, and no reserve that bridged its absence is left.";
+        if (!siteAlreadyRuns) {
+            findings.warn(WarningKind.OLD_STORES_REQUIRED, """
+                Start the returning servers with their existing stores. Empty servers can elect a stream leader
+                without the data, which is then discarded.""");
+        }
+        String strategy = "The returning servers are still peers of the meta group, and rejoin with their data. Any"
+                + " standby servers are then removed.";
+        String nothingToDoReason = "The rejoin of " + context.describeScope()
+                + " is complete: all streams are fully replicated, and no standby server is left.";
         return finishWithLeadersAndVerification(LeaderScope.ALL, strategy, nothingToDoReason);
     }
 
@@ -94,9 +90,8 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
             steps.cluster()
                     .awaitRescueExpiry()
                     .addWithReason(
-                            "With a lowered quorum, two halves of the whole cluster could both elect a leader. It"
-                                    + " ends by itself five minutes after it was set; after that, there is no meta leader until a"
-                                    + " server of the site runs.");
+                            "Rejoining while the quorum is lowered could cause split-brain. META.RESCUE expires after"
+                                    + " five minutes; there is then no meta leader until a returning server is up.");
         }
     }
 
@@ -106,13 +101,13 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         }
         if (stream.replicas() == 0) {
             findings.warn(WarningKind.STREAM_STATE_UNKNOWN, """
-                    The meta leader lists the %s, but no server that answers has a copy, so nobody knows how many replicas it has:
-                    check it when the site is back.""", stream.label());
+                The state of stream `%s` is unknown, because no reachable server has a replica. Check it after
+                this plan.""", stream.id());
             return;
         }
         String reason = stream.hasNoSurvivor()
-                ? "Its copies come back with the site."
-                : "Messages acknowledged meanwhile are copied to the servers that were away.";
+                ? "The replicas of this stream are on the returning servers."
+                : "The returning replicas catch up with the messages that they missed.";
         steps.streams().awaitReplication(stream).addWithReason(reason);
     }
 
@@ -123,9 +118,9 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
             findings.warn(
                     WarningKind.STREAM_STATE_UNKNOWN,
                     """
-                    The topology declares %s, but no server that answers has a copy: check them when the site is
-                    back.""",
-                    missing.stream().map(spec -> spec.name().text()).toList());
+                The state of %s is unknown, because no reachable server has a replica. Check [it|them] after
+                this plan.""",
+                    missing.stream().map(StreamId::of).toList());
         }
     }
 }

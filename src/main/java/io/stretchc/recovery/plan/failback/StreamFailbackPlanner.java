@@ -18,6 +18,7 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -73,7 +74,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     protected void decide() {
         for (StreamAssessment stream : context.streams()) {
             if (stream.hasNoSurvivor()) {
-                streamsWithoutSurvivor.add(stream.name());
+                streamsWithoutSurvivor.add(stream.path());
                 findings.addLoss(LossReport.forPermanentLoss(stream));
             } else if (stopsStandInsFirst() && isOnlyOnStandIns(stream)) {
                 decideInterimPlacement(stream);
@@ -82,7 +83,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             }
         }
         for (StreamSpec missing : context.missingStreams()) {
-            streamsWithoutSurvivor.add(missing.name().text());
+            streamsWithoutSurvivor.add(StreamId.of(missing).path());
             findings.addLoss(LossReport.forPermanentLoss(missing));
         }
     }
@@ -100,17 +101,20 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (interimTags.isEmpty()) {
             findings.addRefusal(
                     Refusal.ofLiteral(Reason.TOO_FEW_SERVERS, """
-                    Only stand-ins hold a copy of the %s, and the servers that take their place come empty. There is no other
-                    placement from which it could come back.
+                Stream `%s` would lose its messages. Only stand-ins have its replicas, the servers that replace
+                them start empty, and there is no other placement to move it to first.
 
-                    Give the stream three replicas: `nats stream edit %s
-                    --replicas=3`.""", stream.label(), ShellWord.quote(stream.name())));
+                Scale it to three replicas: `nats stream edit %s --replicas=3`.""", stream.id(), ShellWord.quote(stream.name())));
             return;
         }
         interimPlacements.put(stream, interimTags.get());
         goals.put(
                 stream,
-                new Goal(placements.homeTags(stream), stream.replicas(), List.of(), "It goes back to its placement."));
+                new Goal(
+                        placements.homeTags(stream),
+                        stream.replicas(),
+                        List.of(),
+                        "The stream returns to its preferred placement."));
     }
 
     private void decideGoal(StreamAssessment stream) {
@@ -122,25 +126,19 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (candidates < stream.replicas()) {
             if (hasLeavingPeer || hasStalePeer) {
                 findings.refuse(Reason.TOO_FEW_SERVERS, """
-                    The %s has replicas on servers that leave, and its placement %s has %s servers for %s replicas when
-                    the site is back.
+                Stream `%s` cannot move off the servers that are being removed. After the failback, its
+                placement %s has only %s [server|servers] for %s replicas.
 
-                    Give its placement enough servers, with distinct unique tags.""", stream.label(), homeTags, candidates, stream.replicas());
+                Give more servers these tags, each with a distinct unique tag.""", stream.id(), homeTags, candidates, stream.replicas());
             } else {
-                streamsWithTooSmallHome.add(stream.name());
+                streamsWithTooSmallHome.add(stream.path());
             }
             return;
         }
         // A failback scales a stream up if its home has the servers for that, but never down.
         int homeReplicas = placements.homeReplicas(stream);
         int replicas = candidates < homeReplicas ? stream.replicas() : Math.max(homeReplicas, stream.replicas());
-        goals.put(
-                stream,
-                new Goal(
-                        homeTags,
-                        replicas,
-                        List.of(),
-                        "It goes to its placement. It has a quorum, so this is an ordinary move."));
+        goals.put(stream, new Goal(homeTags, replicas, List.of(), "The stream returns to its preferred placement."));
 
         // Removing a standby replaces its replicas, but not a stale peer, and it would discard a single replica.
         boolean isAlreadyAtGoal = Tag.areEquivalent(stream.tags(), homeTags) && replicas == stream.replicas();
@@ -155,10 +153,10 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             detours.put(stream, detourTags.get());
         } else {
             findings.refuse(Reason.TOO_FEW_SERVERS, """
-                    The %s has a replica on a server that leaves, and its placement is the declared one. There is no other
-                    placement from which it could come back.
+                Stream `%s` cannot move off a server that is being removed. It must move to another placement
+                and back, but there is none.
 
-                    Declare a placement with at least %s servers.""", stream.label(), stream.replicas());
+                Declare another placement with at least %s [server|servers].""", stream.id(), stream.replicas());
         }
     }
 
@@ -169,7 +167,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     /** Moves the streams that only stand-ins hold to survivors. Call it before any stand-in is stopped. */
     protected final void moveStreamsOffStandIns() {
         interimPlacements.forEach((stream, tags) -> moves.move(
-                stream, tags, "Only a stand-in has a copy, and the server that takes its place comes empty."));
+                stream, tags, "The only replica is on a stand-in, and the server that replaces it starts empty."));
     }
 
     /**
@@ -191,8 +189,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 moves.scale(
                         stream,
                         peers.size(),
-                        "It has " + peers.size() + " of " + stream.replicas()
-                                + " replicas. As long as it lacks some, it can neither move nor get them back.");
+                        "The stream has " + peers.size() + "/" + stream.replicas()
+                                + " peers, and cannot move until its configuration matches that number.");
             }
         }
     }
@@ -210,7 +208,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     private void moveHome(StreamAssessment stream, Goal goal) {
         List<String> detourTags = detours.get(stream);
         if (detourTags != null) {
-            moves.moveAwayAndBack(stream, detourTags, "It has a replica on a server that leaves.");
+            moves.moveAwayAndBack(stream, detourTags, "The stream has a replica on a server that is being removed.");
         } else if (interimPlacements.containsKey(stream)) {
             moves.move(stream, goal.tags(), goal.reason());
         } else {
@@ -219,8 +217,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (stream.isBehind() && !steps.projected().hasPeerChanges(stream)) {
             steps.streams()
                     .awaitReplication(stream)
-                    .addWithReason("A replica is missing or behind. A server of its placement that joins takes the"
-                            + " missing replica.");
+                    .addWithReason(
+                            "A replica is missing or lagging. A joining server of the stream's placement takes over a"
+                                    + " missing replica.");
         }
     }
 
@@ -229,8 +228,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 .forEach(stream -> steps.streams()
                         .awaitReplication(stream, List.of(removed))
                         .addWithReason(
-                                "The removal gives it a replica on a server of its placement. No other server leaves before"
-                                        + " it is whole."));
+                                "The removal moves a replica to another server. It must be current before the next server"
+                                        + " is removed."));
     }
 
     /** Returns the streams that have a server as a peer and that no step so far gives other peers. */
@@ -249,9 +248,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 .toList();
         if (!stores.isEmpty()) {
             findings.warn(WarningKind.OLD_STORES_MAY_HOLD_MESSAGES, """
-                    The old disks may hold messages that nobody else has: those that were acknowledged last before the loss. Keep them,
-                    or copy these stores before anything empties them: %s. `stretchc salvage` reads messages out of such a
-                    copy.""", stores);
+                The old stores may have the last messages acknowledged before the outage, which no other server
+                has. Back them up before they are emptied: %s. `stretchc salvage` extracts messages from a store
+                backup.""", stores);
         }
     }
 
@@ -265,7 +264,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (!streamsWithTooSmallHome.isEmpty()) {
             findings.warn(
                     WarningKind.STREAM_CANNOT_MOVE_HOME,
-                    "The placement of %s has too few servers, even with the site back: they stay where they are.",
+                    "%s will not move back, because [its|their] placement has too few servers. Give more"
+                            + " servers its tags.",
                     streamsWithTooSmallHome);
         }
         warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);

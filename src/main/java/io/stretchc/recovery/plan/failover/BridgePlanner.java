@@ -9,7 +9,6 @@ import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
-import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.Technique;
 
 /**
@@ -32,10 +31,10 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
     protected void decide() {
         if (quorumChoice.uses(Technique.STAND_INS)) {
             findings.refuse(Reason.TECHNIQUE, """
-                    nats-server %s needs stand-ins for a quorum, and these have the names of the servers that are to
-                    come back. A stand-in and its original are the same member, so they cannot both run.
+                nats-server %s does not support a temporary failover. It needs stand-ins, which cannot run at
+                the same time as the returning servers.
 
-                    Wait for the site, or give it up: %s.""", context.version(), SuggestedCommands.planForSite("--lost", context));
+                Wait for the outage to end. If the loss is permanent, run %s.""", context.version(), SuggestedCommands.planForSite("--lost", context));
         }
     }
 
@@ -46,11 +45,11 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
             return new PlanResult.NothingToDo(strategy.reason());
         }
         steps.cluster()
-                .addSiteLossChecks("stopped, or cut off from clients and from the other site until they come back");
-        restoreMetaQuorum("It lasts five minutes.");
+                .addSiteLossChecks("stopped, or isolated from clients and from the other sites until they rejoin");
+        restoreMetaQuorum("It expires after five minutes.");
         steps.cluster()
                 .verify(context.failureScope())
-                .addWithReason("The invariants must hold in a cluster that goes on without the site for a while.");
+                .addWithReason("Runs the checks of `stretchc verify`, except those that need the unreachable servers.");
 
         context.streams(StreamAssessment::isDegraded)
                 .forEach(stream -> findings.addLoss(LossReport.forTemporaryOutage(stream)));
@@ -63,20 +62,19 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
         addCommonWarnings();
         findings.addWarning(
                 WarningKind.NO_CHANGES_UNTIL_SITE_RETURNS,
-                "Until the site is back, do not remove its servers, do not change the placement of its streams,"
-                        + " and start no stand-in.");
+                "Until the unreachable servers rejoin, do not remove them, change the placement of their"
+                        + " streams, or start stand-ins.");
         if (quorumChoice.uses(Technique.RESCUE)) {
             findings.addWarning(
                     WarningKind.RESCUE_EXPIRES,
-                    "A rescue lasts five minutes, on each server separately, and must be repeated to last longer."
-                            + " It stays active if the site returns meanwhile: a new partition would then be dangerous, so wait"
-                            + " until the rescue has ended.");
+                    "The lowered quorum expires after five minutes; repeat this failover to extend it. If the"
+                            + " servers return earlier, another partition could cause split-brain, so let it expire"
+                            + " before they rejoin.");
         } else {
             findings.addWarning(
                     WarningKind.FOLLOW_UP_PLAN,
-                    "The servers that this plan starts keep running until the site is back. They are members now;"
-                            + " `stretchc plan --away "
-                            + ShellWord.quote(context.failureScope().text()) + "` removes them.");
+                    "Keep the arbiters running until the outage ends. Then rejoin the servers and remove the arbiters with "
+                            + SuggestedCommands.planForSite("--unavailable", context) + ".");
         }
     }
 }

@@ -56,8 +56,8 @@ final class FallbackChoice {
                 List<ServerName> candidates = findSuccessors(stream);
                 if (!keepsSites(stream, candidates)) {
                     decisions.add(waitBecause(stream, Messages.format("""
-                    %s It could be given a server that is lent tags for other streams, and would then be in fewer sites. Plan
-                    for this stream alone when those are done.""", describeLiveReplicas(stream))));
+                %s A replica could be assigned to a server with temporary tags for other streams, leaving this
+                stream in fewer sites. Create another plan when those streams have moved.""", describeLiveReplicas(stream))));
                     continue;
                 }
                 possibleSuccessors.addAll(candidates);
@@ -75,18 +75,17 @@ final class FallbackChoice {
         }
         if (!stream.hasQuorum()) {
             return waitBecause(stream, Messages.format("""
-                    %s of %s replicas are alive, which is no majority: new replicas would discard what was acknowledged
-                    without them. Start %s again[| (one is enough)]. If [it is|they are] gone for good, `stretchc plan
-                    --lost` brings the stream back.""", livePeers(stream).size(), stream.groupSize(), deadPeers));
+                it has no quorum (%s/%s replicas up), so new replicas could discard acknowledged messages. Start
+                %s[| (one is enough)]. If [it is|they are] permanently lost, use `stretchc plan --lost`.""", livePeers(stream).size(), stream.groupSize(), deadPeers));
         }
         if (stream.hasUnnamedPeer()) {
-            return waitBecause(stream, "it has a member with an unknown name. Remove it with `stretchc plan purge`.");
+            return waitBecause(
+                    stream, "it has a peer with an unknown name. Remove that peer with `stretchc plan purge`.");
         }
         List<ServerName> deadCandidates = findDeadCandidates(stream);
         List<ServerName> successors = findSuccessors(stream);
         if (deadCandidates.isEmpty() && successors.size() >= deadPeers.size() && keepsSites(stream, successors)) {
-            return replaceDeadPeers(
-                    stream, successors, "which " + (successors.size() == 1 ? "has" : "have") + " its tags already");
+            return replaceDeadPeers(stream, successors, "already tagged for this placement");
         }
         Optional<Placement> placement = placements.findPlacement(stream.state());
         Optional<Placement> fallback = placement.flatMap(current -> findFallback(stream, current));
@@ -100,9 +99,8 @@ final class FallbackChoice {
             int movedReplicas = countMovedReplicas(stream, fallback.get());
             String reason = Messages.format(
                     """
-                    %s Its fallback `%s` has enough servers for all of it, in no fewer sites than now: %s of its replicas
-                    move, %s bytes each. No spare server can be lent its
-                    tags.""", describeLiveReplicas(stream), fallback.get().name(), movedReplicas, stream.bytes());
+                %s No spare server can take temporary tags, so the stream moves to its fallback placement `%s`,
+                which spans as many sites: %s [replica|replicas] of %s bytes.""", describeLiveReplicas(stream), fallback.get().name(), movedReplicas, stream.bytes());
             return new FallbackDecision.MoveToFallback(stream, fallback.get().tags(), reason);
         }
         return waitBecause(
@@ -114,20 +112,20 @@ final class FallbackChoice {
         List<ServerName> peers = stream.peers();
         int missing = stream.replicas() - peers.size();
         if (missing <= 0) {
-            return waitBecause(stream, "a member that answers has no copy of it yet; it gets one from the others.");
+            return waitBecause(stream, "a reachable peer is still receiving its replica.");
         }
-        String situation = "it has " + peers.size() + " of " + stream.replicas() + " replicas";
+        String situation = "it has " + peers.size() + "/" + stream.replicas() + " replicas";
         List<ServerName> candidates = findSuccessors(stream);
         if (candidates.size() < missing) {
-            String available = candidates.isEmpty() ? "no other server" : "only " + Messages.quoteAll(candidates);
+            String available =
+                    candidates.isEmpty() ? "no other reachable server" : "only " + Messages.quoteAll(candidates);
             return waitBecause(stream, Messages.format("""
-                    %s, and %s that answers has its tags. Start its servers, or give it another
-                    placement.""", situation, available));
+                %s, and %s can take another. Start the servers of its placement, or change the placement.""", situation, available));
         }
         candidates.stream().limit(missing).forEach(temporaryTags::countReplica);
         String reason = Messages.format("""
-                    All its members answer, but %s. %s [has|have] its tags, and nothing adds a replica by itself. Scaled to the
-                    members that it has, and back, it gets the missing %s.""", situation, candidates, missing == 1 ? "one" : missing);
+                All peers of the stream are up, but %s. nats-server does not add a replica on %s by itself, so
+                the stream is scaled down and up again.""", situation, candidates);
         return new FallbackDecision.AddMissingPeers(stream, reason);
     }
 
@@ -161,11 +159,10 @@ final class FallbackChoice {
         }
         spares.forEach(server -> temporaryTags.assign(server, stream.tags()));
         String fallbackName = temporaryTags.fallbackNameOf(spares.get(0), placement);
-        String comparison = fallback.map(target ->
-                        "; at " + Messages.quoteAll(target.tags()) + " " + movedByFallback + " replicas would move")
+        String comparison = fallback.map(target -> "; moving to " + Messages.quoteAll(target.tags())
+                        + " would transfer " + Messages.formatCount(movedByFallback, "replica"))
                 .orElse("");
-        String description = "of the fallback " + Messages.quote(fallbackName) + ", which "
-                + (spares.size() == 1 ? "is" : "are") + " lent its tags" + comparison;
+        String description = "from fallback " + Messages.quote(fallbackName) + ", with temporary tags" + comparison;
         return Optional.of(replaceDeadPeers(stream, spares, description));
     }
 
@@ -199,8 +196,7 @@ final class FallbackChoice {
         String oneOf = successors.size() > deadPeers.size() ? "one of " : "";
         String reason = Messages.format(
                 """
-                    %s %s [is|are] replaced by %s%s, %s: %s [replica is|replicas are] copied,
-                    %s bytes.""",
+                %s %s [is|are] replaced by %s%s (%s). This transfers %s [replica|replicas] of %s bytes.""",
                 describeLiveReplicas(stream),
                 deadPeers,
                 oneOf,
@@ -256,27 +252,28 @@ final class FallbackChoice {
     }
 
     private String describeLiveReplicas(StreamAssessment stream) {
-        return livePeers(stream).size() + " of " + stream.replicas() + " replicas are alive.";
+        return livePeers(stream).size() + "/" + stream.replicas() + " replicas are up.";
     }
 
     private static FallbackDecision waitBecause(StreamAssessment stream, String cause) {
-        return new FallbackDecision.Wait(stream, "The " + stream.label() + " waits: " + cause);
+        return new FallbackDecision.Wait(
+                stream, Messages.format("Stream `%s` stays under-replicated: %s", stream.id(), cause));
     }
 
     private static String explainNoOption(
             StreamAssessment stream, Optional<Placement> placement, List<ServerName> deadCandidates) {
         if (!deadCandidates.isEmpty()) {
             return Messages.format("""
-                    %s [has|have] its tags, but [is|are] silent too, and could be given a replica: the meta leader still counts a
-                    server that was killed as alive for 150 s and more. Start [it|them], or try again in four minutes.""", deadCandidates);
+                A new replica could be assigned to %s, which [is|are] also unreachable: the meta leader takes up
+                to four minutes to mark a crashed server offline. Start [it|them], or retry in four minutes.""", deadCandidates);
         }
         if (placement.isEmpty() || placement.get().fallbacks().isEmpty()) {
             return Messages.format("""
-                    No other server has %s, and its placement has no fallbacks. Give it `fallbacks` in the topology, or start its
-                    servers.""", stream.tags());
+                No other server has the tags %s, and the placement has no fallbacks. Start its servers, or add
+                `fallbacks` to the topology.""", stream.tags());
         }
         return Messages.format("""
-                    No server of the fallbacks %s can be lent its tags, and none of them can hold all of it without fewer sites or
-                    a unique tag used twice. The stream is safest where it is until its servers are back.""", placement.get().fallbacks());
+                The fallbacks %s cannot take a replica without spanning fewer sites or reusing a unique tag.
+                Start the unreachable servers.""", placement.get().fallbacks());
     }
 }

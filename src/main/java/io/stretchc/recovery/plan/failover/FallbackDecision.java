@@ -19,7 +19,7 @@ sealed interface FallbackDecision {
             implements FallbackDecision {
         @Override
         public void addSteps(StreamMoves moves) {
-            moves.replacePeers(stream, deadPeers, "`stretchc plan fallback --undo`, when the server is back", reason);
+            moves.replacePeers(stream, deadPeers, "run `stretchc plan TOPOLOGY` when the server is up again", reason);
         }
     }
 

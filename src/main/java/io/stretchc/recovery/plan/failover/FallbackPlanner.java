@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan.failover;
 
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
@@ -9,6 +9,7 @@ import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -46,7 +47,7 @@ public final class FallbackPlanner extends AbstractScenarioPlanner {
     @Override
     protected PlanResult buildSteps() {
         if (decisions.isEmpty()) {
-            return new PlanResult.NothingToDo("Every stream has its replicas on servers that answer.");
+            return new PlanResult.NothingToDo("All replicas of all streams are on reachable servers.");
         }
         List<String> waitReasons = decisions.stream()
                 .filter(FallbackDecision.Wait.class::isInstance)
@@ -64,23 +65,25 @@ public final class FallbackPlanner extends AbstractScenarioPlanner {
         decisions.forEach(decision -> decision.addSteps(moves));
         steps.cluster()
                 .verify(null)
-                .addWithReason(
-                        "The invariants must hold in the cluster as it is now, except for the silent servers, the"
-                                + " lent tags and the changed placements, which `stretchc verify` names.");
+                .addWithReason("Runs the checks of `stretchc verify`, allowing for the unreachable servers, temporary"
+                        + " tags and fallback placements.");
 
         waitReasons.stream()
                 .limit(MAX_WAITING_STREAM_WARNINGS)
                 .forEach(reason -> findings.addWarning(WarningKind.STREAM_STAYS_DEGRADED, reason));
         temporaryTags.describeTemporaryTags().ifPresent(text -> findings.addWarning(WarningKind.TEMPORARY_TAGS, text));
         if (!deadPeers.isEmpty()) {
-            findings.warn(WarningKind.FOLLOW_UP_PLAN, """
-                    When %s [is|are] back: `stretchc plan fallback --undo` brings everything home. If never: `stretchc plan
-                    replace`.""", deadPeers);
+            findings.warn(
+                    WarningKind.FOLLOW_UP_PLAN,
+                    """
+                When %s [is|are] up again, move the streams back with `stretchc plan TOPOLOGY`. If the loss is
+                permanent, run %s.""",
+                    deadPeers,
+                    SuggestedCommands.plan("--lost", List.of(FailureScope.encode(deadPeers))));
         }
         addCommonWarnings();
-        String strategy = "The meta group has a leader, " + Messages.quote(String.valueOf(context.metaLeader()))
-                + ", and no whole site is silent: replicas are placed elsewhere, and no server is removed from the"
-                + " meta group.";
+        String strategy = "The meta group has a quorum, and every site is reachable. Missing replicas are rebuilt"
+                + " on other servers; no peer is removed from the meta group.";
         return finish(new Strategy(null, strategy));
     }
 }

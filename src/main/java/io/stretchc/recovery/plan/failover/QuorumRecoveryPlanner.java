@@ -37,8 +37,8 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
             int quorum = context.votingMembers().size();
             steps.cluster()
                     .rescue(quorum)
-                    .addWithReason("Every survivor is told that the quorum is " + quorum
-                            + " votes. A server that still names the dead leader refuses, so this waits until none does. "
+                    .addWithReason("Lowers the quorum to " + quorum
+                            + " on every surviving server, once none of them reports the old leader. "
                             + rescueDuration);
         } else if (quorumChoice.uses(Technique.STAND_INS)) {
             startStandIns();
@@ -46,11 +46,7 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
             startArbiters();
         }
         if (!context.hasMetaLeader()) {
-            steps.cluster()
-                    .awaitMetaLeader()
-                    .addWithReason(
-                            "The first answers after an election may still fail. Only a server that claims to be the"
-                                    + " leader itself counts.");
+            steps.cluster().awaitMetaLeader().addWithReason("Requests can fail until the election is complete.");
         }
     }
 
@@ -59,7 +55,7 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
             steps.servers()
                     .start(arbiter, Store.EMPTY, Readiness.REACHABLE)
                     .requires(new JetStreamEnabled(context.survivors()), new Unreachable(context.allNamesInSite()))
-                    .addWithReason("Its vote replaces a lost one.");
+                    .addWithReason("The arbiter's vote helps the meta group regain its quorum.");
         }
     }
 
@@ -74,9 +70,9 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
                     .requires(new JetStreamEnabled(context.survivors()), new Unreachable(List.of(standIn.name())))
                     .requires(isFirst ? lossWasNoticed : List.of())
                     .irreversible()
-                    .addWithReason("It votes as the lost server, whose name and peer id it has. All survivors must run"
-                            + " first: empty members that elect a leader without the holder of the data discard"
-                            + " that data.");
+                    .addWithReason(
+                            "The stand-in takes the name and the vote of the lost server. All surviving servers must"
+                                    + " be up first, or empty stand-ins could elect a stream leader and discard its data.");
         }
     }
 }

@@ -4,7 +4,6 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -44,17 +43,15 @@ import java.util.function.Predicate;
 public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private static final List<PlanWarning> STAND_IN_WARNINGS = List.of(
             new PlanWarning(
-                    WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
-                    "The stand-ins stay until the site is rebuilt, which `stretchc plan TOPOLOGY` plans. Never start a"
-                            + " lost server while its stand-in exists: both have the same name."),
-            new PlanWarning(
                     WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY,
-                    "Streams with all copies in the lost site come back EMPTY and accept writes, without any warning,"
-                            + " even those that this plan cannot see. Compare counts, and restore them from a backup."),
+                    "Streams that had all replicas on the lost servers come back EMPTY and accept writes,"
+                            + " including undeclared streams that this plan cannot detect. Check their message counts"
+                            + " afterwards, and restore them from a backup."),
             new PlanWarning(
-                    WarningKind.SURVIVORS_MUST_KEEP_RUNNING,
-                    "Do not stop or restart a survivor before its streams are complete on other survivors: two empty"
-                            + " stand-ins can elect a leader without it, and its data is then discarded."));
+                    WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
+                    "Do not start a lost server: its stand-in has the same name. Do not stop a surviving"
+                            + " server until its streams are fully replicated: the empty stand-ins could elect a leader"
+                            + " and discard its data."));
 
     private final RecoveryOrder order;
     private final StreamRecoveryDecisions decisions;
@@ -96,9 +93,10 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         int reachable = context.countVotes(context.reachableMembers()) - arbiters;
         if (order != RecoveryOrder.STAND_INS && reachable < Quorum.of(remaining)) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
-                    Without the site %s members are left, and %s of them answer, which is no majority.
+                The meta group would have no quorum after the failover. Only %s of the remaining %s peers are
+                up.
 
-                    Start the other surviving servers first.""", remaining, reachable);
+                Start the other surviving servers, then run this command again.""", reachable, remaining);
         }
     }
 
@@ -106,11 +104,12 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     protected PlanResult buildSteps() {
         if (isAlreadyRecovered()) {
             return new PlanResult.NothingToDo(Messages.format("""
-                    The meta group has a leader, and neither it nor any stream counts a server of the site `%s`.""", context.failureScope()));
+                The failover from %s is complete: the meta group has a leader, and no lost server is still a
+                peer.""", context.describeScope()));
         }
-        steps.cluster().addSiteLossChecks("gone for good, or cut off for good");
+        steps.cluster().addSiteLossChecks("permanently down, or fenced so that they cannot restart or reconnect");
         copyLastReplicas();
-        restoreMetaQuorum("It lasts five minutes; after the removals it is no longer needed.");
+        restoreMetaQuorum("It expires after five minutes, and is not needed once the lost peers are removed.");
         uncordonEvacuatedSurvivors();
         switch (order) {
             case STAND_INS -> recoverWithStandIns();
@@ -120,7 +119,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         moveLeaders();
         steps.cluster()
                 .verify(context.failureScope())
-                .addWithReason("The invariants must hold in a cluster that goes on without the site.");
+                .addWithReason("Runs the checks of `stretchc verify`, except those that need the lost servers.");
         addWarnings();
         return finish(quorumChoice.strategy());
     }
@@ -131,11 +130,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         awaitReplicasOnStandIns();
         decisions
                 .moves()
-                .forEach(
-                        (stream, tags) -> moves.move(
-                                stream,
-                                tags,
-                                "It moves from the stand-ins to servers that stay. It has a quorum, so this is an ordinary move."));
+                .forEach((stream, tags) ->
+                        moves.move(stream, tags, "Stand-ins are temporary, so the stream moves to surviving servers."));
     }
 
     private void recoverWithRemovalsFirst() {
@@ -176,8 +172,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         for (ServerName server : context.evacuatedSurvivors()) {
             context.model(server)
                     .ifPresent(model -> steps.servers()
-                            .retag(model, model.tags(), "close it again: `stretchc plan evacuate`")
-                            .addWithReason("It was evacuated, and is needed again: the streams have no other place."));
+                            .retag(model, model.tags(), "drain the server again with `stretchc plan --drain`")
+                            .addWithReason(
+                                    "This drained server is needed again, because the streams have no other servers."));
         }
     }
 
@@ -194,13 +191,13 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         if (backup == null) {
             steps.streams()
                     .recreate(recreation.stream(), recreation.replicas(), recreation.tags())
-                    .addWithReason("No copy is left, and no update ever brings it back, so it is created anew, empty.");
+                    .addWithReason("No replica survives and there is no backup, so the stream is recreated empty.");
             return;
         }
         String reason = order == RecoveryOrder.STAND_INS
-                ? "No copy is left. With the stand-ins it comes back empty and accepts writes, so this step comes first;"
-                        + " it stops if clients have written to the stream by then."
-                : "No copy is left, and no update ever brings it back, so it is restored from its backup.";
+                ? "No replica survives. The stand-ins bring the stream back empty and writable, so it is"
+                        + " restored first. The step fails if clients have already written to it."
+                : "No replica survives, so the stream is restored from its backup.";
         steps.streams()
                 .restore(recreation.stream(), recreation.replicas(), recreation.tags(), backup)
                 .addWithReason(reason);
@@ -211,16 +208,16 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 .forEach(stream -> steps.streams()
                         .awaitEarlierMove(stream)
                         .addWithReason(
-                                "It was being moved before the loss. With the stand-ins that goes on, and may end on"
-                                        + " them. Its consumers may then begin anew, and deliver messages twice."));
+                                "A move that began before the outage resumes, and may end on the stand-ins. Consumers may"
+                                        + " then be reset, and redeliver messages."));
         awaitStreams(
                 context.streams(stream -> !stream.isMoving() && stream.hasOnlyMinorityLeft()),
-                "With the stand-ins it elects a leader by itself. Its sequence is compared: a healthy answer alone"
-                        + " proves nothing, since empty members answer as well.");
+                "The stand-ins restore the stream's quorum. The step checks the last sequence, because an"
+                        + " empty stream also reports as healthy.");
         awaitStreams(
                 context.streams(stream ->
                         !stream.isMoving() && stream.isDegraded() && stream.hasQuorum() && stream.replicas() > 1),
-                "The stand-in of its lost member starts empty, and must have its copy before anything moves.");
+                "The stand-in starts empty, and must catch up before any stream moves.");
     }
 
     /** Starts all moves before it waits for any, so that they run in parallel. */
@@ -233,11 +230,11 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             move.addWithReason(explainMove(stream));
         });
         for (StreamAssessment stream : decisions.moves().keySet()) {
-            awaitWithoutLostPeers(stream, "The plan continues only when all copies of the stream are complete.");
+            awaitWithoutLostPeers(stream, "The stream must be fully replicated before the failover continues.");
         }
         awaitStreams(
                 context.streams(this::isCompleteButUnsettled),
-                "It has no leader although all its members answer, or is still being moved.");
+                "The stream is still moving, or has no leader although all its peers are up.");
     }
 
     /** A stream that is both moving and leaderless is left to {@link #unblockInterruptedMoves}. */
@@ -251,17 +248,16 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     private String explainMove(StreamAssessment stream) {
         String orderRemark = order == RecoveryOrder.REMOVALS_FIRST
-                ? " From nats-server 2.15 on, dead members are removed before streams move: otherwise the update is"
-                        + " not answered."
-                : " Up to nats-server 2.14, streams move before dead members are removed: the other order blocked"
-                        + " streams for good.";
+                ? " From nats-server 2.15, the move is accepted only after the lost peers are removed."
+                : " Up to nats-server 2.14, it must move before the lost peers are removed, or it can be"
+                        + " blocked permanently.";
         if (stream.hasOnlyMinorityLeft()) {
-            return "It has " + stream.holders().size() + " of " + stream.groupSize() + " copies left and no leader."
+            return "The stream has no quorum (" + stream.holders().size() + "/" + stream.groupSize() + " replicas)."
                     + orderRemark;
         }
         String cause = stream.isDegraded()
-                ? "It accepts writes, but lacks a replica that its placement cannot provide."
-                : "It was being moved to a placement that has too few servers left.";
+                ? "The stream accepts writes, but its placement has too few servers for all replicas."
+                : "The stream was moving to a placement that now has too few servers.";
         return order == RecoveryOrder.MOVES_FIRST ? cause + orderRemark : cause;
     }
 
@@ -272,8 +268,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 .forEach(stream -> moves.replacePeers(
                         stream,
                         lostPeers(stream),
-                        "not needed: the members that answer hold it",
-                        "It was being moved, and elects no leader while it counts lost members."));
+                        "not needed: the surviving peers have the messages",
+                        "The stream was moving, and cannot elect a leader until its lost peers are removed."));
     }
 
     private static boolean hasIncompleteReplica(StreamAssessment stream) {
@@ -287,9 +283,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private void scaleToHolders() {
         for (ScaleDown scaleDown : decisions.scaleDowns()) {
             StreamAssessment stream = scaleDown.stream();
-            String reason = stream.holders().size() + " of " + stream.groupSize()
-                    + " copies are left, and no placement has enough servers for all. It goes on with the members that"
-                    + " hold it.";
+            String reason = stream.holders().size() + "/" + stream.groupSize()
+                    + " replicas survive, and no placement has enough servers, so the stream is scaled down.";
             moves.scale(stream, scaleDown.interimReplicas(), lostPeers(stream), reason);
         }
     }
@@ -299,7 +294,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         for (ScaleDown scaleDown : decisions.scaleDowns()) {
             if (order == RecoveryOrder.REMOVALS_FIRST || scaleDown.finalReplicas() != scaleDown.interimReplicas()) {
                 moves.scale(
-                        scaleDown.stream(), scaleDown.finalReplicas(), "So many servers are left that can hold it.");
+                        scaleDown.stream(),
+                        scaleDown.finalReplicas(),
+                        "This is the number of surviving servers that can host the stream.");
             }
         }
     }
@@ -308,7 +305,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         for (StreamAssessment stream : decisions.streamsRepairedInPlace()) {
             awaitWithoutLostPeers(
                     stream,
-                    "Its own placement has enough servers: because of the removals, the meta leader refills it.");
+                    "The stream's placement has enough servers, so the meta leader replaces the removed replicas.");
         }
     }
 
@@ -325,8 +322,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             steps.cluster()
                     .removeDeadMember(member, List.of())
                     .addWithReason(
-                            "A dead member counts for the quorum until it is removed. Members are removed one at a"
-                                    + " time, and each removal is confirmed in the leader's list.");
+                            "A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.");
         }
     }
 
@@ -337,7 +333,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
         steps.cluster()
                 .moveMetaLeader(context.preferredLeaders(context.survivors()), "lead-meta")
-                .addWithReason("A server that leaves must not lead.");
+                .addWithReason("The meta leader must not be on an arbiter that is being removed.");
         for (ServerName arbiter : arbiters) {
             awaitStreamsHeldBy(arbiter);
             boolean wasRemovedEarlier = context.runningArbiters().contains(arbiter) && !context.isReachable(arbiter);
@@ -345,20 +341,19 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 steps.cluster()
                         .removeRunningMember(arbiter, List.of(new MetaLeaderAmong(context.survivors())))
                         .addWithReason(
-                                "It was needed while dead members counted. Because it runs, its removal switches its"
-                                        + " JetStream off.");
+                                "The arbiter is not needed once the lost peers are removed. The removal disables its"
+                                        + " JetStream.");
             }
             steps.servers()
                     .stopPermanently(arbiter, Role.ARBITER)
-                    .addWithReason("It is no longer a member, only a server with routes.");
+                    .addWithReason("The arbiter is no longer a peer of the meta group.");
         }
     }
 
     /** Waits for those of an arbiter's streams that have enough other servers to become fully replicated. */
     private void awaitStreamsHeldBy(ServerName arbiter) {
-        String reason = arbiter
-                + " leaves the cluster and holds a copy of this stream. First, the other servers must have all its"
-                + " messages.";
+        String reason = "Arbiter " + Messages.quote(arbiter)
+                + " has a replica of this stream. The other replicas must be current before it is removed.";
         context.streams(stream -> stream.holders().contains(arbiter))
                 .filter(stream -> !stream.isDegraded()
                         || decisions.streamsRepairedInPlace().contains(stream))
@@ -382,36 +377,26 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         if (mayLeadElsewhere && !context.sharesMetaGroup()) {
             steps.cluster()
                     .moveMetaLeader(preferred, "lead-meta")
-                    .addWithReason("Leaders move last, to their preferred site.");
+                    .addWithReason("The meta leader belongs on a surviving server, in the preferred site if possible.");
         }
     }
 
     private void addWarnings() {
-        PlacementWarnings.describeManualFailback(context, decisions.moves().keySet(), "plan restore")
+        PlacementWarnings.describeManualFailback(context, decisions.moves().keySet())
                 .ifPresent(findings::addWarning);
         addCommonWarnings();
         if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
             findings.addWarning(
-                    WarningKind.APPLY_STOPS_FOR_UNREPORTED_LOSS,
-                    "Once there is a leader, `apply` looks for streams without a copy before it removes any"
-                            + " server. If there are any that this loss report does not name, it stops. Then make a new plan,"
-                            + " which continues from there.");
+                    WarningKind.STREAMS_UNLISTED,
+                    "Undeclared streams with all replicas on the lost servers cannot be detected yet, and are"
+                            + " not in this plan. If `apply` finds one, it stops before removing any peer: create a new"
+                            + " plan to continue.");
         }
         for (String unusableBackup : context.input().unusableBackupReasons()) {
             findings.warn(
-                    WarningKind.BACKUP_UNUSABLE,
-                    "A backup cannot be used, so what only it contains does not come back: %s",
-                    unusableBackup);
+                    WarningKind.BACKUP_UNUSABLE, "A backup is unusable, and will not be restored: %s", unusableBackup);
         }
-        List<String> singleReplicaStreams = context.streams(
-                        stream -> !stream.isDegraded() && stream.impact() == LossEntry.Impact.SINGLE_ALIVE)
-                .map(stream -> stream.id().path())
-                .toList();
-        if (!singleReplicaStreams.isEmpty()) {
-            findings.warn(WarningKind.SINGLE_REPLICA_SURVIVES, """
-                    %s [stream has|streams have] a single replica, on a survivor, and [is|are] not affected; no other server has
-                    [it|them]: %s.""", singleReplicaStreams.size(), singleReplicaStreams);
-        }
+
         if (order == RecoveryOrder.STAND_INS) {
             STAND_IN_WARNINGS.forEach(findings::addWarning);
         }

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +93,9 @@ final class StreamRecoveryDecisions {
     private final List<ScaleDown> scaleDowns = new ArrayList<>();
     private final List<Recreation> recreations = new ArrayList<>();
 
+    /** The streams that cannot be recovered while servers outside the site are unreachable, with those servers. */
+    private final SortedMap<StreamId, List<ServerName>> blockedStreams = new TreeMap<>();
+
     StreamRecoveryDecisions(
             PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
         this.context = context;
@@ -132,20 +137,40 @@ final class StreamRecoveryDecisions {
         List<StreamSpec> missing = context.missingStreams();
         missing.forEach(spec -> decideWithoutSurvivor(toLostStream(spec)));
         restoreStreamsKnownOnlyFromBackups(missing.stream().map(StreamId::of).collect(Collectors.toSet()));
+        refuseIfStreamsAreBlocked();
+    }
+
+    /** Refuses once for all blocked streams, because starting the servers resolves all of them. */
+    private void refuseIfStreamsAreBlocked() {
+        if (blockedStreams.isEmpty()) {
+            return;
+        }
+        var servers = new TreeSet<ServerName>();
+        blockedStreams.values().forEach(servers::addAll);
+        if (order == RecoveryOrder.REMOVALS_FIRST) {
+            findings.refuse(
+                    Reason.SURVIVORS_MISSING, """
+                %s [is|are] also unreachable. nats-server %s cannot move a stream without a quorum until all its
+                unreachable peers are up or removed. Affected streams: %s.
+
+                Start %s, then run this command again.""", servers, context.version(), blockedStreams.keySet(), servers);
+        } else {
+            findings.refuse(Reason.LAST_REPLICA_AT_RISK, """
+                %s [is|are] also unreachable, and may have the last replica of %s. After the failover, empty
+                peers would elect a leader and discard those messages.
+
+                Start %s, then run this command again.""", servers, blockedStreams.keySet(), servers);
+        }
     }
 
     // Streams with surviving replicas
 
     private void decideWithoutQuorum(StreamAssessment stream) {
         findings.addLoss(LossReport.forPermanentLoss(stream));
-        String situation = "The " + stream.label() + " has " + stream.holders().size() + " of " + stream.groupSize()
-                + " copies left,";
+
         List<ServerName> unreachablePeers = context.unreachableOutsideSite(stream.peers());
         if (order == RecoveryOrder.REMOVALS_FIRST && !unreachablePeers.isEmpty()) {
-            findings.refuse(Reason.SURVIVORS_MISSING, """
-                    %s and nats-server %s does not answer an update of it before %s [is|are] back or removed.
-
-                    Start [it|them] first.""", situation, context.version(), unreachablePeers);
+            blockedStreams.put(stream.id(), unreachablePeers);
             return;
         }
         // A moving stream accepts no other placement (400/10124), and needs none if the survivors can fill its own.
@@ -156,16 +181,23 @@ final class StreamRecoveryDecisions {
         } else if (order == RecoveryOrder.STAND_INS) {
             findings.warn(
                     WarningKind.STREAM_STAYS_ON_STAND_INS,
-                    "The %s has no other place on the survivors, and stays on the stand-ins.",
-                    stream.label());
+                    "Stream `%s` stays on the stand-ins, because no surviving placement has enough servers."
+                            + " Keep the stand-ins running until the failback.",
+                    stream.id());
         } else if (canScaleDown(stream)) {
             scaleDown(stream);
         } else {
-            findings.refuse(Reason.TOO_FEW_SERVERS, """
-                    %s but no fallback of its placement and no surviving site has %s live servers with distinct unique
-                    tags that no silent server shares.
+            findings.refuse(
+                    Reason.TOO_FEW_SERVERS,
+                    """
+                Stream `%s` has no quorum (%s/%s replicas), and nowhere to move. No fallback placement or
+                surviving site has %s reachable servers with distinct unique tags and no unreachable server.
 
-                    Give its placement a fallback with enough servers, or start such servers.""", situation, stream.replicas());
+                Start the unreachable servers, or add a fallback with enough servers to its placement.""",
+                    stream.id(),
+                    stream.holders().size(),
+                    stream.groupSize(),
+                    stream.replicas());
         }
     }
 
@@ -183,8 +215,8 @@ final class StreamRecoveryDecisions {
         } else if (fitsOwnPlacement(stream)) {
             findings.warn(
                     WarningKind.STREAM_STAYS_DEGRADED,
-                    "The %s accepts writes, but will not be whole before %s [answers|answer].",
-                    stream.label(),
+                    "Stream `%s` accepts writes, but stays under-replicated until you start %s.",
+                    stream.id(),
                     unreachablePeers);
         } else if (fallbackTags.isPresent()) {
             moves.put(stream, fallbackTags.get());
@@ -194,9 +226,9 @@ final class StreamRecoveryDecisions {
             findings.warn(
                     WarningKind.STREAM_STAYS_DEGRADED,
                     """
-                    The %s keeps %s of %s replicas: no fallback of its placement and no surviving site has enough
-                    servers.""",
-                    stream.label(),
+                Stream `%s` stays under-replicated (%s/%s), because no fallback placement or surviving site has
+                enough servers. Add servers to its placement.""",
+                    stream.id(),
                     stream.holders().size(),
                     stream.replicas());
         }
@@ -225,15 +257,13 @@ final class StreamRecoveryDecisions {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
                     || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
             String failback = failbackKnowsReplicas
-                    ? "`stretchc plan restore` scales it back."
-                    : "The topology does not declare it, so no plan scales it back: when the site is back, use"
-                            + " `nats stream edit --replicas=" + replicas + "`.";
+                    ? "The failback scales it up again."
+                    : "It is not in the topology, so scale it up manually after the failback: `nats stream edit"
+                            + " --replicas=" + replicas + "`.";
             WarningKind kind =
                     failbackKnowsReplicas ? WarningKind.STREAM_SCALED_DOWN : WarningKind.STREAM_SCALED_DOWN_FOR_GOOD;
-            findings.warn(
-                    kind, """
-                    The %s is scaled from %s to %s, since no placement has more servers without the site.
-                    %s""", stream.label(), replicas, Messages.formatCount(finalReplicas, "replica"), failback);
+            findings.warn(kind, """
+                Stream `%s` is scaled down from %s to %s, because too few servers survive. %s""", stream.id(), replicas, Messages.formatCount(finalReplicas, "replica"), failback);
         }
     }
 
@@ -297,8 +327,8 @@ final class StreamRecoveryDecisions {
                     List.of());
             if (tryRestore(stream)) {
                 findings.warn(WarningKind.STREAM_ONLY_IN_BACKUP, """
-                    Only a backup mentions the stream `%s` of `%s`, since no server lists streams now. If it was
-                    deleted since, move the backup away, and make a new plan.""", id.name(), id.account());
+                Stream `%s` is known only from a backup, and will be restored. If it was deleted on purpose,
+                move that backup elsewhere and create a new plan.""", id);
             }
         });
     }
@@ -324,49 +354,48 @@ final class StreamRecoveryDecisions {
         }
         LossEntry loss = stream.loss();
         if (order == RecoveryOrder.STAND_INS) {
-            findings.addLoss(loss.withReason(loss.reason()
-                    + " With the stand-ins it comes back EMPTY and accepts writes, without any warning."));
+            findings.addLoss(loss.withReason(
+                    loss.reason() + " The stand-ins bring the stream back EMPTY, and it accepts writes."));
             return;
         }
-        String label = "stream " + Messages.quote(loss.stream()) + " of " + Messages.quote(loss.account());
+
         if (order == RecoveryOrder.MOVES_FIRST
                 && stream.revivedByRemovals()
                 && !stream.unreachableHolders().isEmpty()) {
-            findings.refuse(
-                    Reason.LAST_REPLICA_AT_RISK, """
-                    No server that answers has a copy of the %s, and %s [has|have] one. Removing the lost servers
-                    would give their places to empty servers, which elect a leader without that copy.
-
-                    Start %s first.""", label, stream.unreachableHolders(), stream.unreachableHolders());
+            blockedStreams.put(loss.id(), stream.unreachableHolders());
             return;
         }
         Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
         if (!stream.isDeclared()) {
-            leaveUnrecovered(
-                    stream, label, "the topology does not declare it. Delete it, and restore it from a backup.");
+            leaveUnrecovered(stream, "it is not in the topology. Delete it, then restore it from a backup.");
         } else if (tags.isEmpty()) {
-            leaveUnrecovered(stream, label, "too few servers are left for it.");
+            leaveUnrecovered(stream, "too few servers survive. Add servers to its placement.");
         } else if (!context.unreachableOutsideSite().isEmpty()) {
-            leaveUnrecovered(stream, label, "servers outside the site do not answer, but may hold a copy.");
+            leaveUnrecovered(stream, "other unreachable servers may still have a replica. Start them.");
         } else {
             findings.addLoss(loss);
             recreations.add(new Recreation(loss.id(), stream.replicas(), tags.get(), null, stream.revivedByRemovals()));
         }
     }
 
-    private void leaveUnrecovered(LostStream stream, String label, String cause) {
+    private void leaveUnrecovered(LostStream stream, String cause) {
         LossEntry loss = stream.loss();
-        String consequence = "Until then it does not answer.";
+        String consequence = "Until then, it is unavailable.";
         if (stream.revivedByRemovals()) {
-            loss = loss.withReason(loss.reason()
-                    + " When the lost servers are removed, it comes back EMPTY on other servers and accepts writes,"
-                    + " without any warning.");
-            consequence = "Once the lost servers are removed, it comes back EMPTY and accepts writes. Stop its writers"
-                    + " before that, if you want to restore it.";
+            loss = loss.withReason(
+                    loss.reason() + " Once the lost peers are removed, the stream comes back EMPTY on other servers and"
+                            + " accepts writes.");
+            consequence = "Once the lost peers are removed, it comes back EMPTY and accepts writes, so stop its"
+                    + " publishers first if you want to restore it.";
         }
         findings.addLoss(loss);
         WarningKind kind =
                 stream.revivedByRemovals() ? WarningKind.STREAM_REVIVED_EMPTY : WarningKind.STREAM_NOT_RECOVERED;
-        findings.warn(kind, "The %s has no copy left and is not created anew: %s %s", label, cause, consequence);
+        findings.warn(
+                kind,
+                "Stream `%s` has no surviving replica and is not recreated: %s %s",
+                loss.id(),
+                cause,
+                consequence);
     }
 }

@@ -117,15 +117,13 @@ final class TemporaryTagAllocator {
 
     /** Adds a step for each server that gets temporary tags. It keeps its declared tags and those that it runs with. */
     void addRetagSteps(PlanBuilder steps) {
-        String undo =
-                "give it the tags of the topology again when no stream needs the lent ones: `stretchc plan fallback"
-                        + " --undo`";
+        String undo = "run `stretchc plan TOPOLOGY` when all servers are up again";
         temporaryTags.forEach((server, added) -> {
             ServerModel model = context.model(server).orElseThrow();
             steps.servers()
                     .retag(model, TagLists.union(model.tags(), hosts.tagsOf(server)), undo)
-                    .addWithReason("It is lent " + Messages.quoteAll(added)
-                            + ", so that it can be given replicas. Its own tags stay, and none of its replicas moves.");
+                    .addWithReason("The temporary tags " + Messages.quoteAll(added)
+                            + " let this server take replicas. Its own tags and replicas do not change.");
         });
     }
 
@@ -137,7 +135,8 @@ final class TemporaryTagAllocator {
                 .map(entry -> Messages.quote(entry.getKey()) + " (" + Messages.quoteAll(entry.getValue()) + ")")
                 .collect(Collectors.joining(", "));
         return Optional.of(Messages.format("""
-                    Lent tags are in the configuration of %s, but not in the topology. Until they are given back, `compile` would
-                    remove them, `verify` reports them, and new streams with these tags may be placed there too.""", servers));
+                Temporary tags are added to %s, but not to the topology. Do not redeploy compiled configurations
+                there until the streams have moved back. Meanwhile, `verify` reports the tags, and new streams
+                may be placed on these servers.""", servers));
     }
 }

@@ -80,11 +80,11 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         if (arbiters.size() < needed) {
             findings.refuse(
                     Reason.TOO_FEW_SERVERS, """
-                    Without %s, the meta group has %s of %s members, which is no quorum. It takes %s
-                    [arbiter|arbiters] in another site, and the topology has %s.
+                Draining %s would cost the meta group its quorum. Only %s/%s peers would be up. That needs %s
+                [arbiter|arbiters] in another site, but the topology has %s.
 
-                    Declare them (`arbiters` of a site), or stop fewer servers at a time: `stretchc ok-to-stop --max`
-                    says how many.""", drainedServers, remainingVotes, groupSize, needed, arbiters.size());
+                Declare more under `arbiters`, or drain fewer servers. `stretchc ok-to-stop --max` shows how
+                many can stop.""", drainedServers, remainingVotes, groupSize, needed, arbiters.size());
         }
     }
 
@@ -113,9 +113,9 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
             leavingStreams.put(stream, fallbackTags);
         } else {
             findings.refuse(Reason.TOO_FEW_SERVERS, """
-                    The %s needs %s, and no placement has %s other servers.
+                Stream `%s` cannot move off %s. No placement has %s other [server|servers].
 
-                    Stop fewer servers at a time, or give its placement a fallback.""", stream.label(), drainedHolders, stream.replicas());
+                Drain fewer servers, or add a fallback to its placement.""", stream.id(), drainedHolders, stream.replicas());
         }
     }
 
@@ -126,7 +126,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
     @Override
     protected PlanResult buildSteps() {
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
-        joinServers(arbiters, "With its vote, the meta group keeps its quorum while the servers are stopped.");
+        joinServers(arbiters, "The arbiter keeps the quorum of the meta group while the drained servers are stopped.");
         drainedServers.forEach(steps.servers()::addCordon);
         var movedToFallback = new ArrayList<StreamAssessment>();
         var movedWithinPlacement = new ArrayList<String>();
@@ -135,35 +135,34 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 moves.move(
                         stream,
                         fallbackTags.get(),
-                        "The stream needs servers that are to be stopped, and too few others have its tags.");
+                        "The stream would lose its quorum, and too few other servers match its placement.");
                 movedToFallback.add(stream);
             } else {
-                moves.drain(stream, drainedHolders(stream), "The stream needs a server that is to be stopped.");
-                movedWithinPlacement.add(stream.name());
+                moves.drain(
+                        stream, drainedHolders(stream), "The stream would be unavailable without the drained servers.");
+                movedWithinPlacement.add(stream.path());
             }
         });
         leaderMoves.forEach((stream, candidates) -> steps.streams()
                 .moveLeader(stream.id(), candidates)
-                .addWithReason(
-                        "It keeps its quorum without these servers, and a server that is stopped must not lead."));
+                .addWithReason("The stream keeps its quorum without the drained servers, so only its leader moves."));
         steps.cluster()
                 .moveMetaLeader(context.preferredLeaders(finalHosts()), "lead-meta")
-                .addWithReason("A server that is to be stopped must not lead.");
+                .addWithReason("The meta leader must not be on a drained server.");
 
         findings.warn(WarningKind.FOLLOW_UP_PLAN, """
-                    When this plan is done, `stretchc ok-to-stop` says whether the servers can be stopped. When they run again, `stretchc
-                    plan TOPOLOGY` brings back leaders, and the streams that are then not at their declared placement.""");
+                Run `stretchc ok-to-stop` before you stop the servers. After the maintenance, move streams and
+                leaders back with `stretchc plan TOPOLOGY`.""");
         warnAboutArbitersWithoutStandIn();
-        PlacementWarnings.describeManualFailback(context, movedToFallback, "plan failback")
-                .ifPresent(findings::addWarning);
+        PlacementWarnings.describeManualFailback(context, movedToFallback).ifPresent(findings::addWarning);
         if (!movedWithinPlacement.isEmpty()) {
             findings.warn(WarningKind.REPLICAS_NOT_MOVED_BACK, """
-                    Replicas of %s move to other servers of the same placement, and `stretchc plan TOPOLOGY` leaves them there. If all
-                    replicas of a stream are then in one site, `stretchc status` says so, and how to spread them.""", movedWithinPlacement);
+                Replicas of %s move to other servers of the same placement, and are not moved back. Afterwards,
+                check `stretchc status` for streams with all replicas in one site.""", movedWithinPlacement);
         }
         return finishIfNeeded(
-                "All servers answer, so everything moves with its quorum, and nothing is lost or copied without need.",
-                "No group needs these servers.");
+                "All servers are up, so no data is at risk. Only streams that would lose their quorum are" + " moved.",
+                "These servers are already drained.");
     }
 
     /** A lost site takes its arbiters with it, and some versions then need a server in the place of every member. */
@@ -177,8 +176,8 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 findings.warn(
                         WarningKind.ARBITER_WITHOUT_STAND_IN,
                         """
-                    If the site `%s` is lost during the maintenance, nats-server %s needs a stand-in for `%s` too, and the
-                    topology declares none. To be prepared, add one under `stand_ins` of another site: %s.""",
+                If site `%s` is lost during the maintenance, nats-server %s also needs a stand-in for arbiter
+                `%s`. Declare one under `stand_ins` of another site: %s.""",
                         arbiter.site(),
                         context.version(),
                         arbiter.name(),

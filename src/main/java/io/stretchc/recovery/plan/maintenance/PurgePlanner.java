@@ -14,6 +14,7 @@ import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -81,31 +82,34 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         }
         int candidates = placements.candidates(stream.tags()).size();
         if (stream.hasNoSurvivor()) {
-            streamsWithoutSurvivor.add(stream.name());
+            streamsWithoutSurvivor.add(stream.path());
             findings.addLoss(LossReport.forPermanentLoss(stream));
         } else if (stream.hasOnlyMinorityLeft() || stream.leader() == null) {
             refuseForStream(stream, Reason.UNFINISHED, """
-                    and has no majority without it.
+                It has no quorum without them.
 
-                    Start the servers that hold it. If they are gone for good, name them: `stretchc plan --lost
-                    SERVER,SERVER TOPOLOGY`.""");
+                Start its servers. If they are permanently lost, run `stretchc plan --lost SERVER,SERVER
+                TOPOLOGY`.""");
         } else if (peers.stream().map(Peer::name).toList().containsAll(stream.holders())) {
-            refuseForStream(stream, Reason.SURVIVORS_MISSING, """
-                    and no other server that answers has a copy of it.
+            refuseForStream(
+                    stream,
+                    Reason.SURVIVORS_MISSING,
+                    """
+                No other reachable server has a replica.
 
-                    Make %s a member again: `stretchc plan readmit --keep-stores TOPOLOGY`; or back the stream up and delete it
-                    first.""", stream.holders());
+                Rejoin them with their data: %s. Alternatively, back up the stream and delete it.""",
+                    SuggestedCommands.plan("readmit --keep-stores", stream.holders()));
         } else if (candidates < stream.replicas()) {
             refuseForStream(stream, Reason.TOO_FEW_SERVERS, """
-                    and no other server of its placement can take the place: it needs %s, and there are %s (503/10075).
+                Its placement has too few servers to replace them: it needs %s, and has %s (503/10075).
 
-                    Give it servers, or another placement: `stretchc plan fallback TOPOLOGY`.""", stream.replicas(), candidates);
+                Give more servers its tags, or change its placement.""", stream.replicas(), candidates);
         } else if (canBeChosenAgain(peers)) {
             refuseForStream(stream, Reason.DEAD_PEER_COUNTS_AS_ALIVE, """
-                    and the meta leader still counts one of them that does not answer as alive, as it does for 150 s to 240 s after a
-                    kill: when another one leaves, it could be given the replica again.
+                The meta leader has not marked all of them offline yet, and could assign a replica to one of
+                them again.
 
-                    Plan again in four minutes.""");
+                Run this command again in four minutes.""");
         } else {
             stalePeersByStream.put(stream, peers);
             if (peers.stream().anyMatch(peer -> !isAddressable(peer) && !stalePeers.isMetaMember(peer.id()))) {
@@ -120,10 +124,10 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
             detours.put(stream, detourTags.get());
         } else {
             refuseForStream(stream, Reason.TOO_FEW_SERVERS, """
-                    whose name is unknown. nats-server %s cannot remove a peer from a stream by its id, and there is no
-                    other placement from which the stream could come back.
+                nats-server %s cannot remove an unnamed peer from a stream. The stream must move to another
+                placement and back, but there is none.
 
-                    Declare a placement with at least %s servers.""", context.version(), stream.replicas());
+                Declare another placement with at least %s [server|servers].""", context.version(), stream.replicas());
         }
     }
 
@@ -135,7 +139,8 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
             StreamAssessment stream, Reason reason, @FormatString String template, @Nullable Object... values) {
         List<String> peers =
                 stalePeers.inStream(stream).stream().map(Peer::label).toList();
-        findings.refuse(reason, "The %s counts %s, %s", stream.label(), peers, Messages.format(template, values));
+        findings.refuse(
+                reason, "Stream `%s` has stale peers: %s. %s", stream.id(), peers, Messages.format(template, values));
     }
 
     /** If several dead peers leave in turn, one that is not yet marked as offline can be chosen to replace the next. */
@@ -159,9 +164,9 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                 && server.jetstream() != ServerState.JetStream.DISABLED
                 && context.roleOf(server.name()) == Role.SERVER) {
             findings.refuse(Reason.UNDECLARED_SERVER, """
-                    `%s` is a member of the meta group and answers, but the topology does not declare it.
+                Server `%s` is a running peer of the meta group, but is not in the topology.
 
-                    Add it to the topology, or stop it: a plan removes it when it does not answer.""", server.name());
+                Add it to the topology, or stop it so that it can be removed.""", server.name());
         }
     }
 
@@ -178,20 +183,20 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
             return;
         }
         String problem = Messages.format("""
-                    %s [is|are] missing as a member: no answer, not in the meta group, or a stand-in in its place.""", missing);
+                %s [is|are] declared, but unreachable, removed from the meta group, or replaced by a stand-in.""", missing);
         boolean standbyRuns = staleMembers.stream()
                         .anyMatch(member -> stalePeers.findRunningServer(member).isPresent())
                 || missing.stream().anyMatch(standIns::contains);
         if (standbyRuns) {
             findings.refuse(Reason.UNFINISHED, """
-                    %s The reserve that stands in for it is still needed.
+                A standby server is still needed. %s
 
-                    Bring it back: `stretchc plan restore TOPOLOGY`, `readmit` or `return`. Or update the topology to the
-                    servers that run: increase `generation` of the servers that were replaced by one.""", problem);
+                Complete the failback first: `stretchc plan TOPOLOGY`. If replacements are already running,
+                increase `generation` of the replaced servers by one instead.""", problem);
         } else {
             findings.warn(
                     WarningKind.DECLARED_SERVERS_MISSING,
-                    "%s The topology declares it: `stretchc plan readmit` makes a removed server a member again.",
+                    "%s After this plan, run `stretchc plan TOPOLOGY` for the next step.",
                     problem);
         }
     }
@@ -211,12 +216,10 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         boolean hasStalePeers = !stalePeersByStream.isEmpty()
                 || !staleMembers.isEmpty()
                 || !stalePeers.idleServers().isEmpty();
-        String strategy =
-                "First streams replace former servers, then the meta group removes them, then those that still run are"
-                        + " stopped.";
+        String strategy = "Stale peers are first replaced in their streams, then removed from the meta group, and"
+                + " stopped if they are still running.";
         String nothingToDoReason =
-                "The members of the meta group are those of the topology, no stream and no consumer counts another"
-                        + " server, and no other server runs.";
+                "The meta group, streams and consumers have no stale peers, and no undeclared server is" + " running.";
         // Misplaced leaders alone are no reason for a purge.
         return finishWithLeadersAndVerification(
                 hasStalePeers ? LeaderScope.ALL : LeaderScope.INVOLVED_STREAMS, strategy, nothingToDoReason);
@@ -228,19 +231,19 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
             moves.moveAwayAndBack(
                     stream,
                     detourTags,
-                    "It counts a peer with an unknown name, and nats-server " + context.version()
-                            + " cannot remove a peer from a stream by its id.");
+                    "The stream has an unnamed stale peer, which nats-server " + context.version()
+                            + " cannot remove directly.");
             return;
         }
         List<Peer> addressable = peers.stream().filter(this::isAddressable).toList();
-        String reason = "It counts a server that no longer holds it. Another server of its placement takes the place;"
-                + " no server leaves the meta group before that server has its copy.";
+        String reason = "The stream has a stale peer. Another server of its placement takes over the replica"
+                + " before any peer leaves the meta group.";
         moves.replacePeers(
                 stream,
                 addressable,
                 List.of(),
                 peers.size() - addressable.size(),
-                "nothing to undo: the peer no longer holds the stream",
+                "not needed: the stale peer no longer serves the stream",
                 reason);
     }
 
@@ -248,13 +251,11 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
     private void removeUnnamedMember(Peer member) {
         steps.cluster()
                 .removeUnnamedMember(member.id())
-                .addWithReason(
-                        "The topology does not declare it, and it does not answer. It counts for the quorum until it"
-                                + " is removed. Members are removed one at a time, and each removal is confirmed in the"
-                                + " leader's list.");
+                .addWithReason("The peer is unreachable and not in the topology, but counts toward the quorum until it"
+                        + " is removed. Peers are removed one at a time.");
         String reason = "nats-server " + context.version()
-                + " cannot remove a peer from a stream by its id. The removal from the meta group gives"
-                + " the stream another server; no other member is removed before that server has its copy.";
+                + " replaces an unnamed stream peer only when it leaves the meta group. The new replica"
+                + " must be current before the next peer is removed.";
         stalePeersByStream.forEach((stream, peers) -> {
             List<Peer> unaddressable =
                     peers.stream().filter(peer -> !isAddressable(peer)).toList();
@@ -273,16 +274,11 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);
         String remainingServers = Messages.quoteAll(context.filterReachable(finalHosts()));
         String howToCheck = ServerFact.CONFIG_DIGEST.isTrueFor(context.version())
-                ? "IV108 of `stretchc verify` names those of " + remainingServers + " that run another configuration."
-                : "nats-server " + context.version() + " does not report its configuration: look at the files of "
+                ? "`stretchc verify` lists the servers with an outdated configuration (IV108)."
+                : "nats-server " + context.version() + " does not report its configuration, so check the files on "
                         + remainingServers + ".";
         findings.warn(WarningKind.STALE_ROUTES_REMAIN, """
-                    What servers learned about former servers by gossip, such as connect URLs, disappears within seconds. A route in a
-                    configuration does not: a server that has one keeps dialling it, and logs that it fails, until the server is reloaded
-                    with the output of `stretchc compile`. %s""", howToCheck);
-        findings.warn(WarningKind.HARMLESS_TRACES_REMAIN, """
-                    The members remember a removed name, and its id stays in their logs until those are compacted; neither has any effect.
-                    Snapshots and journals of stretchc mention former servers as long as you keep them, but no command reads them unless
-                    you name them.""");
+                A server with a configured route to a removed server keeps logging connection errors. Reload it
+                with the output of `stretchc compile`. %s""", howToCheck);
     }
 }

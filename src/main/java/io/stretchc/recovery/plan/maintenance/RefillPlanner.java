@@ -79,10 +79,10 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
         int groupSize = context.snapshot().meta().size();
         if (remainingVotes < Quorum.of(groupSize) || !context.hasMetaLeader()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
-                    %s must stop together, and without them %s of %s members of the meta group are left, which is no
-                    majority.
+                The repair would cost the meta group its quorum. %s must be stopped, which leaves %s/%s peers
+                up.
 
-                    Start the members that do not answer first.""", laggingServers, remainingVotes, groupSize);
+                Start the unreachable peers, then run this command again.""", laggingServers, remainingVotes, groupSize);
         }
     }
 
@@ -95,10 +95,11 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                 .toList();
         if (!atRisk.isEmpty()) {
             findings.refuse(Reason.LAST_REPLICA_AT_RISK, """
-                    %s must come back empty, and no other server has all messages of %s.
+                The repair would lose messages. %s must restart empty, but no other server has all messages of
+                %s.
 
-                    Save [it|them] with `stretchc backup`, delete [it|them], plan again, and restore afterwards with `stretchc
-                    restore-stream`.""", laggingServers, atRisk);
+                Save [it|them] with `stretchc backup`, delete [it|them], and run this command again. Afterwards,
+                run `stretchc restore-stream`.""", laggingServers, atRisk);
         }
     }
 
@@ -113,7 +114,7 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     @Override
     protected PlanResult buildSteps() {
         if (streams.isEmpty()) {
-            return new PlanResult.NothingToDo("No stream is led by a copy that lacks messages which another copy has.");
+            return new PlanResult.NothingToDo("No stream leader is missing messages that a follower has.");
         }
         List<ServerName> otherServers = Lists.without(context.reachableServers().keySet(), laggingServers);
         steps.cluster().addPreflightCheck(otherServers);
@@ -126,34 +127,36 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
         List<ServerName> otherMembers = Lists.without(context.reachableMembers(), laggingServers);
         steps.cluster()
                 .moveMetaLeader(context.preferredLeaders(otherMembers), "lead-meta")
-                .addWithReason("A server that is stopped must not lead.");
+                .addWithReason("The meta leader must not be on a server that is about to stop.");
         stopLaggingServers(otherServers);
         startLaggingServersEmpty();
         awaitStreams(
                 streams.stream(),
-                "Its fullest copy leads again, and fills the others. The sequence is compared, since empty members"
-                        + " answer as well.");
+                "The most complete replica becomes the leader and refills the others. The step checks the"
+                        + " last sequence, because an empty stream also reports as healthy.");
         for (StreamAssessment stream : streams) {
             if (!placements.inPreferredSite(stream.state(), stream.peers()).contains(stream.serverAheadOfLeader())) {
                 moveLeaderToPreferredSite(stream);
             }
         }
-        steps.cluster()
-                .verify(null)
-                .addWithReason("The invariants must hold in a cluster whose leaders have all messages.");
+        steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
 
         streams.forEach(stream -> findings.addLoss(describeLoss(stream)));
         addCommonWarnings();
         findings.warn(
                 WarningKind.WRITERS_MUST_STOP,
                 """
-                    Stop the writers of %s until the plan is done: what the present leader still acknowledges is discarded.""",
-                streams.stream().map(StreamAssessment::name).toList());
-        findings.warn(WarningKind.CONSUMERS_MAY_REDELIVER, """
-                    Consumers may have lost their positions with the disks that came back empty. They then deliver messages again
-                    that clients have acknowledged.""");
-        String strategy = "A leader never takes messages from a follower. So " + Messages.quoteAll(laggingServers)
-                + " stop together and come back empty, and only a server with the messages can lead.";
+                Stop the publishers of %s until this plan is complete. Messages that the current leader
+                acknowledges are discarded.""",
+                streams.stream().map(StreamAssessment::path).toList());
+        if (streams.stream().anyMatch(stream -> !stream.state().consumers().isEmpty())) {
+            findings.warn(WarningKind.CONSUMERS_MAY_REDELIVER, """
+                Consumers of these streams may have lost their positions. Prepare their applications for
+                redelivered messages.""");
+        }
+        String strategy = Messages.format("""
+                A leader never fetches messages from a follower. %s must therefore stop and restart empty, so
+                that only a server with all messages can become the leader.""", laggingServers);
         return finish(new Strategy(null, strategy));
     }
 
@@ -170,8 +173,9 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
             steps.servers()
                     .stopTemporarily(server, context.roleOf(server))
                     .requires(preconditions)
-                    .addWithReason("It has less than another copy. All servers with such a copy must be stopped at the"
-                            + " same time: one that runs on would go on leading. It starts again below.");
+                    .addWithReason(
+                            "This server is missing messages. All such servers must be down at the same time, or one"
+                                    + " of them would stay the leader.");
         }
     }
 
@@ -196,7 +200,7 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                     .requires(new MetaLeaderElected(), new Unreachable(stillStopped))
                     .requires(emptyPeersCanElect && !isFirst ? ledByCompleteReplicas : List.of())
                     .irreversible()
-                    .addWithReason("It gets all its streams from the servers that went on.");
+                    .addWithReason("The server replicates all its streams from the other peers.");
         }
     }
 
@@ -211,17 +215,18 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
 
     private static LossEntry describeLoss(StreamAssessment stream) {
         Replica leader = stream.state().replicaOn(stream.leader()).orElseThrow();
-        String discarded = "The present leader has no message.";
+        String discarded = "No message is lost: the current leader is empty.";
         if (leader.messages() != 0) {
             discarded = Messages.format("""
-                    What `%s` acknowledged since it leads is lost: it has %s messages up to sequence %s. Save them first with
-                    `stretchc backup`.""", leader.server(), leader.messages(), leader.lastSequence());
+                Messages acknowledged by the current leader `%s` are discarded (it has %s messages, up to
+                sequence %s). Save them first with `stretchc backup`.""", leader.server(), leader.messages(), leader.lastSequence());
         }
         List<ServerName> withMessages = stream.holders().stream()
                 .filter(holder -> lastSequenceOn(holder, stream) > 0)
                 .toList();
-        String reason = Messages.quote(stream.serverAheadOfLeader()) + " has it up to sequence " + stream.lastSequence()
-                + ", and all of that stays. " + discarded;
+        String reason = Messages.format(
+                "%s The replica on `%s` is kept, up to sequence %s.",
+                discarded, stream.serverAheadOfLeader(), stream.lastSequence());
         return LossReport.entry(
                 stream,
                 LossEntry.Impact.of(

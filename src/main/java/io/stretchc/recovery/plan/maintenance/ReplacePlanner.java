@@ -74,16 +74,16 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 context.model(lostServer).filter(model -> model.role() != Role.ARBITER && model.votes());
         if (lostModel.isEmpty()) {
             findings.refuse(Reason.UNKNOWN_SERVER, """
-                    The topology has no server `%s` that takes part in JetStream.
+                The topology has no JetStream server `%s`.
 
-                    Name one of %s.""", lostServer, context.declaredVoters());
+                Pass one of %s.""", lostServer, context.declaredVoters());
             return;
         }
         if (context.isRunning(lostServer)) {
             findings.refuse(Reason.REPLACED_SERVER_RUNNING, """
-                    `%s` answers, so it is not gone.
+                Server `%s` is still up.
 
-                    Stop it first if it is to be replaced; `stretchc status TOPOLOGY` shows its state.""", lostServer);
+                Stop it, then run this command again.""", lostServer);
         }
         checkOtherPeersHoldTheStreams();
         Optional<ServerModel> candidate =
@@ -107,28 +107,28 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
      * Refuses if a stream would lose its only replica or what an unreachable majority acknowledged, or stay degraded.
      */
     private void checkOtherPeersHoldTheStreams() {
-        List<String> withoutSurvivor = affectedStreamNames(StreamAssessment::hasNoSurvivor);
+        List<String> withoutSurvivor = affectedStreamPaths(StreamAssessment::hasNoSurvivor);
         if (!withoutSurvivor.isEmpty()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
-                    No server that answers has a copy of %s: without `%s` they would be lost.
+                %s would be lost with server `%s`. No reachable server has a replica.
 
-                    Start it once more if its store is left; or delete these streams, and restore them from a backup
-                    when it is replaced.""", withoutSurvivor, lostServer);
+                If its store still exists, start the server again. Otherwise, delete these streams and restore
+                them from a backup after the replacement.""", withoutSurvivor, lostServer);
         }
-        List<String> withoutQuorum = affectedStreamNames(StreamAssessment::hasOnlyMinorityLeft);
+        List<String> withoutQuorum = affectedStreamPaths(StreamAssessment::hasOnlyMinorityLeft);
         if (!withoutQuorum.isEmpty()) {
             findings.refuse(Reason.STREAM_WITHOUT_QUORUM, """
-                    The majority of %s does not answer.
+                %s [has|have] no quorum.
 
-                    Start another of their servers first. If there is none, `stretchc plan --lost %s TOPOLOGY` gives them new
-                    replicas, and says what may be lost.""", withoutQuorum, ShellWord.quote(lostServer.text()));
+                Start another server of [this stream|these streams]. If that is impossible, run `stretchc plan
+                --lost %s TOPOLOGY`, which shows the data at risk.""", withoutQuorum, ShellWord.quote(lostServer.text()));
         }
-        List<String> withOtherDeadPeer = affectedStreamNames(stream -> stream.hasQuorum() && hasOtherDeadPeer(stream));
+        List<String> withOtherDeadPeer = affectedStreamPaths(stream -> stream.hasQuorum() && hasOtherDeadPeer(stream));
         if (!withOtherDeadPeer.isEmpty()) {
             findings.refuse(Reason.OTHER_PEER_UNREACHABLE, """
-                    Another server with a replica of %s does not answer, so it would not be whole with `%s` replaced.
+                %s would stay under-replicated after `%s` is replaced. Another peer is also unreachable.
 
-                    Start that server first; or give these streams other servers first: `stretchc plan fallback TOPOLOGY`.""", withOtherDeadPeer, lostServer);
+                Start that server, or move the replicas first: `stretchc plan TOPOLOGY`.""", withOtherDeadPeer, lostServer);
         }
     }
 
@@ -138,10 +138,10 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 .anyMatch(peer -> peer.name() == null || !context.isReachable(peer.name()));
     }
 
-    private List<String> affectedStreamNames(Predicate<StreamAssessment> filter) {
+    private List<String> affectedStreamPaths(Predicate<StreamAssessment> filter) {
         return affectedStreams.stream()
                 .filter(filter)
-                .map(StreamAssessment::name)
+                .map(StreamAssessment::path)
                 .toList();
     }
 
@@ -154,9 +154,9 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 .min(Comparator.comparing(model -> !context.isReachable(model.name())));
         if (replacement.isEmpty()) {
             findings.refuse(Reason.STANDBYS_MISSING, """
-                    The topology declares no replacement for `%s`.
+                No replacement is declared for server `%s`.
 
-                    Give its site `replacements: 1` or more, and compile; or name a running server with `--by`.""", lostServer);
+                Set `replacements: 1` or higher for its site and compile, or pass a running server with `--by`.""", lostServer);
         }
         return replacement;
     }
@@ -167,15 +167,15 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 .filter(model -> model.votes() && !requested.equals(lostServer));
         if (found.isEmpty()) {
             findings.refuse(Reason.UNKNOWN_SERVER, """
-                    The topology has no other server or replacement `%s`.
+                The topology has no other server or replacement named `%s`.
 
-                    Name a running server, or a replacement that the topology declares.""", requested);
+                Pass a running server or a declared replacement with `--by`.""", requested);
         } else if (found.get().role() == Role.SERVER
                 && !context.reachableMembers().contains(requested)) {
             findings.refuse(Reason.NOT_READY_TO_REJOIN, """
-                    `%s` does not answer as a member of the meta group.
+                Server `%s` is not a running peer of the meta group.
 
-                    Start it first, or name another.""", requested);
+                Start it, or pass another server with `--by`.""", requested);
             return Optional.empty();
         }
         return found;
@@ -192,9 +192,10 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                         .toList();
         if (!deadCandidates.isEmpty()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
-                    The %s could be given a replica on %s, which does not answer either.
+                A replica of stream `%s` could be assigned to %s, which [is|are] also unreachable. The meta
+                leader takes up to four minutes to mark a crashed server offline.
 
-                    Start it first: for the meta leader, a server that was killed counts as alive for 150 s and more.""", stream.label(), deadCandidates);
+                Start [it|them], then run this command again.""", stream.id(), deadCandidates);
             return;
         }
         var spread = new SiteSpread(context);
@@ -202,15 +203,15 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         int sitesBefore = spread.countSites(Lists.concat(stayingPeers, List.of(lostServer)));
         if (candidates.isEmpty() || spread.countSitesInWorstCase(stayingPeers, candidates, 1) < sitesBefore) {
             String problem = candidates.isEmpty()
-                    ? Messages.quote(successor) + " cannot take a replica of it"
-                    : "with " + Messages.quote(successor) + " its replicas could end up in fewer sites";
+                    ? Messages.quote(successor) + " cannot take a replica"
+                    : "with " + Messages.quote(successor) + " its replicas could span fewer sites";
             findings.refuse(
                     Reason.TOO_FEW_SERVERS,
                     """
-                    The %s is placed at %s, and %s.
+                Stream `%s` has the placement %s, and %s.
 
-                    Name a server of the site `%s` with `--by`, or let the server be replaced under a new name.""",
-                    stream.label(),
+                Pass a server in site `%s` with `--by`, or omit `--by` to use a replacement.""",
+                    stream.id(),
                     stream.tags(),
                     problem,
                     context.failureScopeOf(lostServer));
@@ -226,28 +227,26 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         members.add(successor.name());
         steps.cluster()
                 .awaitCurrentMembers(members)
-                .addWithReason("No replica is placed and no server is removed before all are current members.");
-        String replaceReason = "Its replica on " + Messages.quote(lostServer)
-                + " is gone. The others have all messages, and another server with its tags takes its place.";
+                .addWithReason("All servers must be current peers before replicas move.");
+        String replaceReason = "The replica on " + Messages.quote(lostServer)
+                + " is lost. Another server with matching tags rebuilds it from the other replicas.";
         for (StreamAssessment stream : affectedStreams) {
             moves.replacePeers(
-                    stream, List.of(lostServer), "not needed: the other replicas hold everything", replaceReason);
+                    stream, List.of(lostServer), "not needed: the other replicas have all messages", replaceReason);
         }
         if (context.metaMembers().contains(lostServer)) {
             List<Condition> successorIsReady =
                     List.of(new JetStreamEnabled(List.of(successor.name())), new MetaCurrent(List.copyOf(members)));
             steps.cluster()
                     .removeDeadMember(lostServer, successorIsReady)
-                    .addWithReason("No stream counts it any more. After the removal its name cannot come back for five"
-                            + " minutes; up to 2.10.27 and 2.11.1, for as long as the members run.");
+                    .addWithReason("No stream has a replica on this server any more. Its name is then rejected for five"
+                            + " minutes; up to 2.10.27 and 2.11.1, until the other servers have restarted.");
         }
         addWarnings(successor);
         String strategy = Messages.format("""
-                    The meta group has a leader, `%s`: `%s` joins before `%s` is removed, and no quorum needs to be
-                    forced.""", context.metaLeader(), successor.name(), lostServer);
+                The meta group has a quorum. `%s` takes over the replicas before `%s` is removed.""", successor.name(), lostServer);
         String nothingToDoReason = Messages.format("""
-                    `%s` has the role of `%s`, which is a member neither of the meta group nor of any
-                    stream.""", successor.name(), lostServer);
+                `%s` has already replaced `%s`, which is no longer a peer of the meta group or of any stream.""", successor.name(), lostServer);
         return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, strategy, nothingToDoReason);
     }
 
@@ -257,38 +256,38 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
             steps.servers()
                     .start(model, Store.EMPTY, Readiness.CURRENT_MEMBER)
                     .requires(new MetaLeaderElected())
-                    .addWithReason(
-                            "It has the tags of " + Messages.quote(lostServer)
-                                    + ", starts empty under a name that was never removed, and joins the meta group by itself.");
+                    .addWithReason("The replacement has the tags of " + Messages.quote(lostServer)
+                            + ", and joins the meta group empty, under a new name.");
         }
         List<String> currentTags = context.tagsOf(successor.name());
         List<String> missingTags = TagLists.missing(currentTags, successor.inheritedTags());
         if (!missingTags.isEmpty()) {
             List<String> tags = TagLists.union(TagLists.union(model.tags(), currentTags), successor.inheritedTags());
             steps.servers()
-                    .retag(model, tags, "give it the tags of the topology again, when no stream needs them")
-                    .addWithReason("It is given " + Messages.quoteAll(missingTags) + ", for the role of "
-                            + Messages.quote(lostServer) + ". Its own tags stay, and none of its replicas moves.");
+                    .retag(model, tags, "restore the declared tags when no stream needs the others")
+                    .addWithReason("The server gets " + Messages.quoteAll(missingTags) + " to take over from "
+                            + Messages.quote(lostServer) + ". Its own tags and replicas do not change.");
         }
     }
 
     private void addWarnings(Successor successor) {
         findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
-                    Never start `%s` again: its store is outdated, and a removed name is not admitted. Delete its store before its
-                    host is used for another server.""", lostServer);
+                Do not start `%s` again: its data is outdated, and the meta group rejects its name. Delete its
+                store before you reuse the host.""", lostServer);
         if (successor.model().role() == Role.REPLACEMENT) {
             findings.warn(
                     WarningKind.TOPOLOGY_UPDATE_NEEDED,
-                    "Afterwards, update the topology: increase `generation` of `%s` by one.",
+                    "After this plan, increase `generation` of `%s` by one in the topology.",
                     lostServer);
             return;
         }
         List<String> tags = successor.inheritedTags();
-        String tagAdvice =
-                tags.isEmpty() ? "" : ", and give " + Messages.quote(successor.name()) + " " + Messages.quoteAll(tags);
+        String tagAdvice = tags.isEmpty()
+                ? ""
+                : ", and give " + Messages.quote(successor.name()) + " the tags " + Messages.quoteAll(tags);
         findings.warn(
                 WarningKind.TOPOLOGY_UPDATE_NEEDED,
-                "Afterwards, update the topology: take `%s` out%s.",
+                "After this plan, remove `%s` from the topology%s.",
                 lostServer,
                 tagAdvice);
     }

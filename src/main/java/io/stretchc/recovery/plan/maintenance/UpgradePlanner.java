@@ -61,9 +61,9 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     protected void decide() {
         if (KnownVersions.wasSkipped(target)) {
             findings.refuse(Reason.NO_SUCH_VERSION, """
-                    There is no nats-server %s.
+                nats-server %s does not exist.
 
-                    The releases next to it are %s.""", target, KnownVersions.neighboursOf(target));
+                The nearest versions are %s.""", target, KnownVersions.neighboursOf(target));
             return;
         }
         Optional<ServerVersion> newer = versions.values().stream()
@@ -71,10 +71,10 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 .max(Comparator.naturalOrder());
         if (newer.isPresent()) {
             findings.refuse(Reason.DOWNGRADE, """
-                    A server runs nats-server %s, which is newer than %s, and an older release may not be able to
-                    read what a newer one has stored.
+                Downgrades are not supported. A server runs nats-server %s, and %s may not be able to read its
+                store.
 
-                    Name a release that is not older, such as %s.""", newer.get(), target, newer.get());
+                Pass version %s or later.""", newer.get(), target, newer.get());
         }
     }
 
@@ -100,9 +100,8 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 .filter(entry -> Upgrades.isUpgrade(entry.getValue(), version))
                 .map(Map.Entry::getKey)
                 .toList();
-        String leaderReason =
-                "The meta leader gets its new release last: one of 2.15 blocks changes of streams that a server of"
-                        + " 2.14 leads.";
+        String leaderReason = "The meta leader is upgraded last, because a 2.15 meta leader blocks changes to streams"
+                + " that a 2.14 server leads.";
         rollingRestart.restartWithLeaderLast(
                 olderServers, "-" + version, leaderReason, (server, others) -> upgradeServer(server, others, version));
     }
@@ -112,51 +111,49 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         var action = new UpgradeServer(
                 server, model.role(), Objects.requireNonNull(versions.get(server)), version, usesFeatureFlag);
         String ready = context.serversWithoutJetStream().containsKey(server)
-                ? "back."
-                : "current again, with all its streams.";
+                ? "up again."
+                : "current again on all its streams.";
         steps.servers()
                 .upgrade(model, action, serversThatMustBeUp)
-                .addWithReason("It is away for some seconds. The next server follows when this one is " + ready);
+                .addWithReason("The server restarts. The next one is upgraded when this one is " + ready);
         versions.put(server, version);
     }
 
     private String describeStrategy(List<ServerVersion> rounds) {
-        String approach =
-                "All servers answer, and every stream keeps its quorum while one of them restarts. So they are"
-                        + " restarted one at a time.";
+        String approach = "Rolling restart: servers are upgraded one at a time, so that every quorum is kept.";
         if (rounds.size() == 1) {
             return approach;
         }
-        return approach + " nats-server " + target + " must not run beside " + context.version() + ": "
-                + Upgrades.describeIncompatibility(context.version(), target).orElseThrow() + ". So all servers run "
+        return approach + " nats-server " + target + " cannot run alongside " + context.version() + ": "
+                + Upgrades.describeIncompatibility(context.version(), target).orElseThrow()
+                + ". All servers are therefore upgraded to "
                 + rounds.get(0)
                 + " first.";
     }
 
     private void warnAboutClients() {
-        List<String> singleReplicaStreams = context.streamNames(stream -> stream.replicas() == 1);
+        List<String> singleReplicaStreams = context.streamPaths(stream -> stream.replicas() == 1);
         if (!singleReplicaStreams.isEmpty()) {
             findings.warn(WarningKind.STREAM_INTERRUPTED, """
-                    %s [has|have] one replica each, and cannot be used for some seconds while its server
-                    restarts.""", singleReplicaStreams);
+                %s [has|have] only one replica, and will be unavailable for a few seconds while its server
+                restarts.""", singleReplicaStreams);
         }
         if (isIntroducedByUpgrade(ServerFact.UNKNOWN_FIELDS_REFUSED)) {
             findings.warn(WarningKind.UNKNOWN_FIELDS_REFUSED, """
-                    From nats-server %s on, a request to JetStream with an unknown field is refused. Servers of 2.11 log such
-                    requests: look for `Invalid JetStream request`, and update these clients
-                    first.""", ServerFact.UNKNOWN_FIELDS_REFUSED.since());
+                From nats-server %s, JetStream requests with unknown fields are rejected. Search the logs of
+                your 2.11 servers for `Invalid JetStream request`, and update those clients first.""", ServerFact.UNKNOWN_FIELDS_REFUSED.since());
         }
         if (isIntroducedByUpgrade(ServerFact.WILDCARD_SUBSCRIPTIONS_COVERED)) {
             findings.warn(WarningKind.WILDCARD_SUBSCRIPTIONS_REFUSED, """
-                    Clients can lose subscriptions: nats-server %s refuses a wildcard subscription that the user's allow list
-                    does not cover completely, such as `foo.>` where `foo.*` is allowed. Widen such permissions
-                    first.""", target);
+                Clients can lose subscriptions: nats-server %s rejects a wildcard subscription that the user's
+                allow list only partly covers, such as `foo.>` where `foo.*` is allowed. Widen such permissions
+                first.""", target);
         }
     }
 
     private void warnAboutConsumerLimit() {
         List<String> atLimit =
-                context.streamNames(stream -> stream.state().consumers().size() >= DEFAULT_MAX_CONSUMERS
+                context.streamPaths(stream -> stream.state().consumers().size() >= DEFAULT_MAX_CONSUMERS
                         && stream.state().config().parsed().maxConsumers() == 0);
         if (atLimit.isEmpty() || !isIntroducedByUpgrade(ServerFact.CONSUMERS_LIMITED)) {
             return;
@@ -166,19 +163,17 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
             ServerVersion intermediate =
                     Upgrades.path(context.version(), target).get(0);
             remedy = Messages.format("""
-                    nats-server %s does not change `max_consumers`, but %s does: upgrade to that release, set a higher
-                    `max_consumers`, and only then upgrade to
-                    %s.""", context.version(), intermediate, target);
+                nats-server %s cannot change `max_consumers`. Upgrade to %s first, raise `max_consumers`, then
+                upgrade to %s.""", context.version(), intermediate, target);
         }
         findings.warn(WarningKind.CONSUMER_LIMIT_REACHED, """
-                    %s [has|have] %s consumers or more, and nats-server %s refuses further ones.
-                    %s""", atLimit, DEFAULT_MAX_CONSUMERS, target, remedy);
+                %s [has|have] %s or more consumers, and nats-server %s rejects new ones beyond that limit. %s""", atLimit, DEFAULT_MAX_CONSUMERS, target, remedy);
     }
 
     private void warnAboutOperations() {
         findings.warn(WarningKind.NO_CHANGES_DURING_PLAN, """
-                    Move, scale and create no stream before the last server runs %s: between releases such a change may be blocked,
-                    or be lost without an error.""", target);
+                Do not create, move or scale streams until all servers run %s. With mixed versions, such a
+                change can block or be silently lost.""", target);
         String topologyFile = DisplayedArgument.quote(context.input().source().file());
         Technique oldTechnique = Technique.bestOn(context.version());
         Technique newTechnique = Technique.bestOn(target);
@@ -186,21 +181,19 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
             findings.warn(
                     WarningKind.RECOVERY_TECHNIQUE_CHANGES,
                     """
-                    After the upgrade, the loss of a site needs another technique: %s instead of %s. `stretchc validate
-                    --server-version %s %s` says what the topology must keep ready for
-                    it.""",
+                After the upgrade, a site failover uses another technique: %s instead of %s. Check that the
+                topology is ready for it: `stretchc validate --server-version %s %s`.""",
                     newTechnique.title(),
                     oldTechnique.title(),
                     target,
                     topologyFile);
         }
         String flagAdvice = usesFeatureFlag
-                ? " Then remove the feature flag: `stretchc plan converge --restart " + topologyFile
-                        + "` restarts the servers once more, one at a time."
+                ? " Then remove the feature flag with another rolling restart: `stretchc plan converge" + " --restart "
+                        + topologyFile + "`."
                 : "";
         findings.warn(WarningKind.TOPOLOGY_UPDATE_NEEDED, """
-                    When all is done, set `server_version: %s` in the topology, and compile it again: the configurations stay as they
-                    are until then.%s""", target, flagAdvice);
+                After this plan, set `server_version: %s` in the topology and compile it.%s""", target, flagAdvice);
     }
 
     private boolean isIntroducedByUpgrade(ServerFact fact) {

@@ -69,7 +69,7 @@ class ResumeCopyingTest {
         assertThat(recover(world).losses())
                 .filteredOn(l -> l.stream().equals("usr3"))
                 .singleElement()
-                .satisfies(l -> assertThat(l.reason()).contains("`r1em`", "`stretchc backup`"));
+                .satisfies(l -> assertThat(l.reason()).contains("`APP/r1em`", "`stretchc backup`"));
     }
 
     /** The copying streams move next, and a move can undo an earlier leader transfer. */
@@ -123,7 +123,7 @@ class ResumeCopyingTest {
         assertThat(LostSite.ids(LostSite.planned(result))).contains("scale-APP-foo");
         assertThat(Warnings.texts(result, WarningKind.SOURCED_MESSAGES_SKIPPED))
                 .hasSize(warns ? 1 : 0)
-                .allMatch(text -> text.contains("`foo`"));
+                .allMatch(text -> text.contains("`APP/foo`"));
     }
 
     private static Plan restore(World world) {

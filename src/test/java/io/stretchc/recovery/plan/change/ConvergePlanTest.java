@@ -32,6 +32,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.run.Staleness;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -63,15 +64,41 @@ class ConvergePlanTest {
         assertThat(step(steps, "create-APP-copies").risk()).isEqualTo(Risk.SAFE);
     }
 
-    /** The new server may have been removed shortly before. */
     @Test
-    void joiningServerMayHaveToWaitUntilItsNameIsAdmitted() {
-        String warning = Warnings.only(
-                ChangedTopology.result(ChangedTopology.cluster("2.12.15"), "", ""),
-                WarningKind.ADMISSION_MAY_BE_DELAYED);
+    void editOfLimitsLeavesMetaLeaderInPreferredSiteAlone() {
+        Plan plan = planLimitChange(World.healthy());
 
-        assertThat(warning).contains("`us_9`");
-        GOLDEN.assertMatches("delayed admission where removed names expire", warning);
+        assertThat(LostSite.ids(plan)).containsExactly("census", "edit-APP-foo", "verify");
+        assertThat(plan.title()).contains("APP/foo");
+    }
+
+    @Test
+    void editOfLimitsStillMovesMisplacedMetaLeader() {
+        assertThat(LostSite.ids(planLimitChange(World.healthy().claimedBy("us_1"))))
+                .containsExactly("census", "edit-APP-foo", "lead-meta", "verify");
+    }
+
+    /** Earlier versions added the move to every change. */
+    @Test
+    void savedEditWithMetaLeaderMoveIsNotStale() {
+        Plan saved = planLimitChange(World.healthy().claimedBy("us_1"));
+        World world = World.healthy();
+
+        assertThat(Staleness.findDifferences(saved, planLimitChange(world), world.snapshot()))
+                .isEmpty();
+    }
+
+    private static Plan planLimitChange(World world) {
+        ResolvedTopology topology = Topologies.resolve(
+                Topologies.STRETCH.replace("replicas: 3, placement: ha1", "replicas: 3, placement: ha1, max_msgs: 99"));
+        return LostSite.planned(LostSite.result(world, topology, LostSite.change(List.of(), List.of()), null));
+    }
+
+    @Test
+    void titleListsWhatChanges() {
+        GOLDEN.assertMatches(
+                "title of a change of servers and streams",
+                ChangedTopology.plan("2.12.15").title());
     }
 
     /** The meta leader lets any member of a new stream lead. */
@@ -101,7 +128,7 @@ class ConvergePlanTest {
                 .satisfies(l -> assertThat(l.backup()).isEqualTo(LostSite.BACKUP));
         assertThat(Warnings.only(
                         LostSite.result(world, World.TOPOLOGY, change, null), WarningKind.STREAM_CREATED_EMPTY))
-                .contains("`foo`", "`APP`", "`--backups DIR`");
+                .contains("`APP/foo`", "`--backups DIR`");
     }
 
     /** A server closes the routes that its new list no longer has, even to servers that run. */
@@ -417,7 +444,7 @@ class ConvergePlanTest {
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons()).singleElement().satisfies(r -> {
                             assertThat(r.reason()).isEqualTo(Reason.TOO_FEW_SERVERS);
-                            assertThat(r.problem()).contains("`single`", "`us_2`", "`unique:us_2`");
+                            assertThat(r.problem()).contains("`APP/single`", "`us_2`", "`unique:us_2`");
                         }));
     }
 

@@ -119,7 +119,7 @@ class FailbackPlanTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("await-APP-foo").doesNotContain("await-APP-usr3");
-        assertThat(Warnings.only(result, WarningKind.STREAM_STATE_UNKNOWN)).contains("`usr3`", "`APP`");
+        assertThat(Warnings.only(result, WarningKind.STREAM_STATE_UNKNOWN)).contains("`APP/usr3`");
         assertThat(plan.losses()).anyMatch(l -> l.stream().equals("usr3"));
         assertThat(Simulator.prove(World.of(seen, LostSite.RICH), plan).violations())
                 .isEmpty();
@@ -166,8 +166,8 @@ class FailbackPlanTest {
     void restoreLeavesUndeclaredStreamAndWarns() {
         PlanResult result = AfterRecovery.result(AfterRecovery.recovered("2.10.27"), RESTORE);
 
-        assertThat(Warnings.only(result, WarningKind.STREAM_HOME_UNKNOWN)).contains("`em2`");
-        assertThat(Warnings.only(result, WarningKind.STREAM_NOT_RECOVERED)).contains("`usr3`");
+        assertThat(Warnings.only(result, WarningKind.STREAM_HOME_UNKNOWN)).contains("`APP/em2`");
+        assertThat(Warnings.only(result, WarningKind.STREAM_NOT_RECOVERED)).contains("`APP/usr3`");
     }
 
     @ParameterizedTest

@@ -347,7 +347,7 @@ class ReadmitTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("restart-emea_2");
-        assertThat(Warnings.only(result, WarningKind.STREAM_INTERRUPTED)).contains("`foo`");
+        assertThat(Warnings.only(result, WarningKind.STREAM_INTERRUPTED)).contains("`APP/foo`");
         proved(plan, world);
     }
 

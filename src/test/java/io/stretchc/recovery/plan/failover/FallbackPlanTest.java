@@ -157,7 +157,7 @@ class FallbackPlanTest {
                         UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.10.27", "us_2"), nosuch)))
                 .singleElement()
                 .returns(Refusal.Reason.UNKNOWN_STREAM, Refusal::reason)
-                .satisfies(r -> assertThat(r.problem()).contains("`nosuch`", "`APP`"));
+                .satisfies(r -> assertThat(r.problem()).contains("`APP/nosuch`"));
     }
 
     @ParameterizedTest
@@ -186,13 +186,13 @@ class FallbackPlanTest {
         var world = io.stretchc.cluster.status.World.healthy().with("bar", bar).with("well", well);
 
         String why = LostSite.nothingToDo(LostSite.result(world, LostSite.RICH, new Scenario.Home(), null));
-        assertThat(why).contains("`nats stream edit bar --tag=ha:").doesNotContain("`well`");
+        assertThat(why).contains("`nats stream edit bar --tag=ha:").doesNotContain("`APP/well`");
         GOLDEN.assertMatches("nothing to do although a home is unknown", why);
         world.stream("foo").placement = List.of("dc:1");
         assertThat(Warnings.only(
                         LostSite.result(world, LostSite.RICH, new Scenario.Home(), null),
                         WarningKind.STREAM_HOME_UNKNOWN))
-                .contains("`bar`");
+                .contains("`APP/bar`");
     }
 
     /**
@@ -232,8 +232,8 @@ class FallbackPlanTest {
                         world, LostSite.RICH, new Scenario.Replace(new ServerName("us_2"), null), null)))
                 .anySatisfy(r -> {
                     assertThat(r.reason()).isEqualTo(Refusal.Reason.OTHER_PEER_UNREACHABLE);
-                    assertThat(r.problem()).contains("`foo`");
-                    assertThat(r.remedy()).contains("plan fallback");
+                    assertThat(r.problem()).contains("`APP/foo`");
+                    assertThat(r.remedy()).contains("`stretchc plan`");
                 });
     }
 
@@ -245,7 +245,7 @@ class FallbackPlanTest {
         assertThat(LostSite.refused(UnreachableServerFixtures.result(away, UNDO)))
                 .singleElement()
                 .returns(Refusal.Reason.NOT_READY_TO_REJOIN, Refusal::reason)
-                .satisfies(r -> assertThat(r.problem()).contains("`foo`"));
+                .satisfies(r -> assertThat(r.problem()).contains("`APP/foo`"));
     }
 
     @Test
@@ -336,7 +336,7 @@ class FallbackPlanTest {
                         UnreachableServerFixtures.world("2.10.27", "us_1", "us_2"),
                         new Scenario.Replace(new ServerName("us_2"), null))))
                 .anyMatch(r -> r.reason() == Refusal.Reason.STREAM_WITHOUT_QUORUM
-                        && r.problem().contains("`foo`"));
+                        && r.problem().contains("`APP/foo`"));
     }
 
     @Test

@@ -35,7 +35,7 @@ class MoveCapacityTest {
 
         assertThat(refused).hasSize(2).first().satisfies(r -> {
             assertThat(r.reason()).isEqualTo(Reason.INSUFFICIENT_STORAGE);
-            assertThat(r.problem()).contains("`foo`", "`APP`", "`emea_2`, `emea_3`", "125829170", "20971570");
+            assertThat(r.problem()).contains("`APP/foo`", "`emea_2`, `emea_3`", "125829170", "20971570");
             assertThat(r.remedy()).contains("`max_file_store`", "`emea_2`, `emea_3`", "125829170");
         });
     }

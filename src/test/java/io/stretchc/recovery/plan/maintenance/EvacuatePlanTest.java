@@ -37,13 +37,6 @@ class EvacuatePlanTest {
                 .contains("`nats stream edit usr3 --tag=dc:1`");
     }
 
-    /** The failback before this evacuation removed the arbiter. */
-    @Test
-    void recentlyRemovedArbiterIsAwaited() {
-        assertThat(Warnings.only(evacuate("2.12.15", "us_1", "us_2", "us_3"), WarningKind.ADMISSION_MAY_BE_DELAYED))
-                .contains("`emea_4`");
-    }
-
     /** When the other site is lost during the maintenance, its arbiter is lost with it. */
     @Test
     void arbiterWithoutStandInCausesWarning() {

@@ -71,10 +71,14 @@ class UpgradePlanTest {
     }
 
     @Test
-    void upgradeIsRefusedWhileServerIsUnreachable() {
+    void unreachableServerCausesOneRefusalThatListsItsStreams() {
         assertThat(refusals(UnreachableServerFixtures.world("2.12.15", "us_2"), "2.14.10"))
-                .extracting(Refusal::reason)
-                .containsExactly(Reason.SURVIVORS_MISSING, Reason.STREAM_NOT_SETTLED);
+                .singleElement()
+                .satisfies(refusal -> {
+                    assertThat(refusal.reason()).isEqualTo(Reason.SURVIVORS_MISSING);
+                    assertThat(refusal.problem()).contains("`us_2`", "`APP/foo` (2/3)");
+                    assertThat(refusal.remedy()).contains("`us_2`");
+                });
     }
 
     @Test
@@ -98,7 +102,7 @@ class UpgradePlanTest {
         assertThat(Warnings.only(
                         Planner.plan(input, new Scenario.Upgrade(version("2.15.3"), false)),
                         WarningKind.CONSUMER_LIMIT_REACHED))
-                .contains("`foo`", "1000");
+                .contains("`APP/foo`", "1000");
         assertThat(Warnings.kinds(Planner.plan(input, new Scenario.Upgrade(version("2.14.10"), false))))
                 .doesNotContain(WarningKind.CONSUMER_LIMIT_REACHED);
     }
@@ -143,7 +147,7 @@ class UpgradePlanTest {
 
         assertThat(LostSite.refused(AfterRecovery.result(mixed, failback)))
                 .singleElement()
-                .satisfies(r -> assertThat(r.remedy()).contains("stretchc plan upgrade"));
+                .satisfies(r -> assertThat(r.remedy()).contains("stretchc plan --upgrade-to "));
 
         Plan upgrade = LostSite.planned(AfterRecovery.result(mixed, new Scenario.Upgrade(version("2.12.15"), false)));
         assertThat(Simulator.prove(mixed, upgrade).violations()).isEmpty();

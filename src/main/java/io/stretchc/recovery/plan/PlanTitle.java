@@ -1,0 +1,102 @@
+package io.stretchc.recovery.plan;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.Trait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the headline of a plan from its scenario and its steps. */
+final class PlanTitle {
+    private final List<Action> actions;
+    private final List<String> changes = new ArrayList<>();
+
+    private PlanTitle(Plan plan) {
+        actions = plan.steps().stream().map(Step::action).toList();
+    }
+
+    static String of(Plan plan) {
+        if (plan.isEmpty()) {
+            return "No changes";
+        }
+        Scenario scenario = plan.scenario();
+        if (scenario.changesTopology()) {
+            return new PlanTitle(plan).listChanges().orElseGet(scenario::title);
+        }
+        SiteName scope = scenario.site();
+        return scope != null && namesServer(plan, scope) ? scenario.titleFor("server " + scope) : scenario.title();
+    }
+
+    /** A scenario stores a single server like a site, so only the steps show which of the two it is. */
+    private static boolean namesServer(Plan plan, SiteName scope) {
+        var server = new ServerName(scope.text());
+        return plan.steps().stream()
+                .anyMatch(step -> server.equals(step.action().server())
+                        || step.after().stream()
+                                .anyMatch(condition ->
+                                        condition.unreachableServers().contains(server)));
+    }
+
+    private Optional<String> listChanges() {
+        addServers("add", Action::startedServer);
+        addServers("remove", PlanTitle::removedServer);
+        addServers("restart", Action::restartedServer);
+        addServers("reload", PlanTitle::reloadedServer);
+        addStreams("create", action -> action.is(Trait.CREATES_STREAM) && action.backup() == null);
+        addStreams("restore", action -> action.backup() != null);
+        addStreams("update", this::updatesStream);
+        if (changes.isEmpty()) {
+            return Optional.empty();
+        }
+        String title = String.join(", ", changes);
+        return Optional.of(Character.toUpperCase(title.charAt(0)) + title.substring(1));
+    }
+
+    private static @Nullable ServerName removedServer(Action action) {
+        return action.removedMetaPeer() != null ? action.server() : action.stoppedServer();
+    }
+
+    private static @Nullable ServerName reloadedServer(Action action) {
+        return action.is(Trait.CONFIGURES_SERVER) && action.restartedServer() == null ? action.server() : null;
+    }
+
+    /** A stream that is scaled more than once only gets temporary replicas, as during a rolling restart. */
+    private boolean updatesStream(Action action) {
+        if (action instanceof StreamAction.ScaleStream scale) {
+            return actions.stream()
+                            .filter(other -> other instanceof StreamAction.ScaleStream
+                                    && scale.stream().equals(other.stream()))
+                            .count()
+                    == 1;
+        }
+        return action instanceof StreamAction.EditStream
+                || action.destinationTags().isPresent();
+    }
+
+    private void addServers(String verb, Function<Action, @Nullable ServerName> affectedServer) {
+        add(verb, "server", actions.stream().flatMap(action -> Stream.ofNullable(affectedServer.apply(action))));
+    }
+
+    private void addStreams(String verb, Predicate<Action> filter) {
+        add(verb, "stream", actions.stream().filter(filter).flatMap(action -> Stream.ofNullable(action.stream())));
+    }
+
+    /** Names a single subject, and counts several. */
+    private void add(String verb, String noun, Stream<?> subjects) {
+        List<?> distinct = subjects.distinct().toList();
+        if (distinct.size() == 1) {
+            changes.add(verb + " " + noun + " " + distinct.get(0));
+        } else if (!distinct.isEmpty()) {
+            changes.add(verb + " " + Messages.formatCount(distinct.size(), noun));
+        }
+    }
+}
