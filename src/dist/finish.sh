@@ -51,7 +51,7 @@ sed -e "s/@VERSION@/$version/g" -e "s/@SHA256@/$(digest "$dist/$name.tar.gz")/" 
 if command -v mmdebstrap >/dev/null; then
   build_image
 else
-  echo "No image: mmdebstrap is missing"
+  echo "Skipping the container image: mmdebstrap is not installed"
 fi
 
 cd "$dist"

@@ -1,8 +1,8 @@
 # Publishes what release.sh made: see "Commits and releases" in src/docs/architecture.md
 project:
   name: stretchc
-  description: Configuration and recovery compiler for stretched NATS JetStream clusters
-  longDescription: Configuration and recovery compiler for stretched NATS JetStream clusters
+  description: Configuration management and disaster recovery for NATS JetStream clusters
+  longDescription: Configuration management and disaster recovery for NATS JetStream clusters that span data centres
   license: Apache-2.0
   authors: [stretchc]
   copyright: stretchc

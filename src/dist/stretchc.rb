@@ -1,5 +1,5 @@
 class Stretchc < Formula
-  desc "Configuration and recovery compiler for stretched NATS JetStream clusters"
+  desc "Configuration management and disaster recovery for NATS JetStream clusters"
   homepage "https://github.com/stretchc/stretchc"
   url "https://github.com/stretchc/stretchc/releases/download/v@VERSION@/stretchc-@VERSION@.tar.gz"
   sha256 "@SHA256@"
