@@ -32,7 +32,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
         // apt before 2.1.15 has no Error-Mode: it only warns about a list that it could not download
         if (Directories.list(workDirectory.resolve("state/lists")).stream()
                 .noneMatch(f -> f.toString().contains("_Packages"))) {
-            throw new BinarySourceException(SourceFailure.NO_PACKAGE_LIST, "apt-get update left no package list");
+            throw new BinarySourceException(SourceFailure.NO_PACKAGE_LIST, "apt-get update downloaded no package list");
         }
         return apt;
     }
@@ -67,7 +67,7 @@ record Apt(ProcessRunner runner, SearchPath path, Path workDirectory) {
                 .filter(f -> f.toString().endsWith(".deb"))
                 .findFirst()
                 .orElseThrow(
-                        () -> new BinarySourceException(SourceFailure.NO_PACKAGE, "apt-get download left no package"));
+                        () -> new BinarySourceException(SourceFailure.NO_PACKAGE, "apt-get downloaded no package"));
         ProcessResult result = runner.run(
                 List.of(path.require("dpkg-deb"), "--extract", file.toString(), root.toString()),
                 workDirectory,

@@ -42,7 +42,7 @@ final class BinaryCache {
                 .map(BinaryCache::new)
                 .orElseThrow(() -> new BinaryException(
                         BinaryFailure.NO_CACHE_DIRECTORY,
-                        "The cache of nats-server binaries has no directory: HOME is not set.",
+                        "cannot locate the cache of nats-server binaries: HOME is not set",
                         List.of(),
                         "Set STRETCHC_CACHE to a directory."));
     }
@@ -96,7 +96,7 @@ final class BinaryCache {
 
     /** Returns the progress line of a process that waits for the lock of a version. */
     static String describeLockWait(ServerVersion version) {
-        return "nats-server " + version + ": another process is fetching it; waiting until it has ended";
+        return "nats-server " + version + ": waiting for another process that is fetching it";
     }
 
     /** Copies a file into the cache, if it reports the wanted version. The caller must be inside {@link #withLock}. */
@@ -125,11 +125,11 @@ final class BinaryCache {
             reported = probe.probe(file);
         } catch (UnusableBinaryException e) {
             throw new BinarySourceException(
-                    SourceFailure.EXECUTABLE_UNUSABLE, "the file that it gave is not usable: " + e.getMessage());
+                    SourceFailure.EXECUTABLE_UNUSABLE, "the fetched binary is unusable: " + e.getMessage());
         }
         if (!reported.equals(wanted)) {
             throw new BinarySourceException(
-                    SourceFailure.OTHER_VERSION, "the file that it gave is " + reported + ", not " + wanted);
+                    SourceFailure.OTHER_VERSION, "the fetched binary has version " + reported + ", not " + wanted);
         }
     }
 
@@ -151,8 +151,8 @@ final class BinaryCache {
     BinaryException unusable(IOException e) {
         return new BinaryException(
                 BinaryFailure.CACHE_UNUSABLE,
-                "The cache of nats-server binaries, " + binaries + ", is not usable: " + IoFailures.describe(e) + ".",
+                "cannot use the binary cache " + binaries + ": " + IoFailures.describe(e),
                 List.of(),
-                "Make it a directory that you can write to, or set STRETCHC_CACHE to another directory.");
+                "Make it a writable directory, or set STRETCHC_CACHE to another one.");
     }
 }

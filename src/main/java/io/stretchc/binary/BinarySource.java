@@ -27,7 +27,7 @@ interface BinarySource {
         String digest = FileHash.of(file);
         if (!digest.equals(expectedDigest)) {
             throw new ChecksumException(
-                    "its SHA-256 is " + digest + ", but " + digestSource + " says " + expectedDigest);
+                    "its SHA-256 is " + digest + ", but " + digestSource + " lists " + expectedDigest);
         }
     }
 }

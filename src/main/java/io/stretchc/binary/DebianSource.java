@@ -46,7 +46,7 @@ final class DebianSource implements BinarySource {
         AptSources mirror = AptSources.findDebianArchive(AptSources.read(aptDirectory))
                 .orElseThrow(() -> new BinarySourceException(
                         SourceFailure.NO_DEBIAN_MIRROR,
-                        "apt has no package source for Debian's main archive on this machine"));
+                        "Debian's main archive is not among the apt sources of this machine"));
         var aptEnvironment = new TreeMap<>(environment);
         aptEnvironment.put("LC_ALL", "C");
         var runner = new ProcessRunner(aptEnvironment);

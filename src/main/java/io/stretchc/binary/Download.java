@@ -54,8 +54,7 @@ final class Download {
         int status = await(download, timeout);
         LOG.debug("Download of {} ended with HTTP status {}", withoutCredentials(address), status);
         if (status != 200) {
-            throw new BinarySourceException(
-                    SourceFailure.HTTP_ERROR, "the server answered " + status + " for " + address);
+            throw new BinarySourceException(SourceFailure.HTTP_ERROR, "HTTP status " + status + " for " + address);
         }
     }
 
@@ -66,7 +65,7 @@ final class Download {
         } catch (TimeoutException e) {
             download.cancel(true);
             throw new BinarySourceException(
-                    SourceFailure.TIMED_OUT, "the download did not end within " + timeout.toSeconds() + " s");
+                    SourceFailure.TIMED_OUT, "the download timed out after " + timeout.toSeconds() + " s");
         } catch (InterruptedException e) {
             download.cancel(true);
             Thread.currentThread().interrupt();
@@ -74,7 +73,7 @@ final class Download {
         } catch (ExecutionException e) {
             throw new BinarySourceException(
                     SourceFailure.DOWNLOAD_FAILED,
-                    "not reachable (" + IoFailures.describe(e.getCause() == null ? e : e.getCause()) + ")");
+                    "download failed (" + IoFailures.describe(e.getCause() == null ? e : e.getCause()) + ")");
         }
     }
 

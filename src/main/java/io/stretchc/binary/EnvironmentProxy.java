@@ -80,7 +80,7 @@ final class EnvironmentProxy extends ProxySelector {
     /** The address is not quoted, since it may contain a password. */
     private static BinarySourceException unusable() {
         return new BinarySourceException(
-                SourceFailure.INVALID_PROXY, "https_proxy is not of the form http://[USER:PASSWORD@]HOST[:PORT]");
+                SourceFailure.INVALID_PROXY, "https_proxy must have the form http://[USER:PASSWORD@]HOST[:PORT]");
     }
 
     @Override

@@ -20,7 +20,7 @@ final class IoFailures {
             return "permission denied";
         }
         if (failure instanceof NoSuchFileException || failure instanceof FileNotFoundException) {
-            return "there is no such file";
+            return "no such file";
         }
         if (failure instanceof FileSystemException fileFailure && fileFailure.getReason() != null) {
             return Messages.sanitizeSentence(fileFailure.getReason());

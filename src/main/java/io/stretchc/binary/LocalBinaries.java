@@ -24,7 +24,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
             if (wanted.matches(binary.version())) {
                 return Optional.of(binary);
             }
-            notes.accept(VARIABLE + " names " + binary.executable() + ", which" + describeMismatch(binary, wanted));
+            notes.accept(binary.executable() + " in " + VARIABLE + describeMismatch(binary, wanted));
         }
         for (Path file : filesOnPath()) {
             Optional<ServerBinary> binary = probeDiscovered(file, Origin.PATH, notes);
@@ -64,12 +64,12 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
             return Optional.empty();
         }
         if (!cache.isIntact(version)) {
-            notes.accept(file + " is skipped: it was changed after it was fetched");
+            notes.accept("skipping " + file + ": it was modified after it was fetched");
             return Optional.empty();
         }
         Optional<ServerBinary> binary = probeDiscovered(file, Origin.CACHE, notes);
         if (binary.isPresent() && !binary.get().version().equals(version)) {
-            notes.accept(file + " has version " + binary.get().version() + ": skipped");
+            notes.accept("skipping " + file + ": it has version " + binary.get().version());
             return Optional.empty();
         }
         return binary;
@@ -91,7 +91,7 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
         try {
             return Optional.of(new ServerBinary(file.toAbsolutePath().normalize(), probe.probe(file), origin));
         } catch (UnusableBinaryException e) {
-            notes.accept(file + " (" + origin + ") is skipped: " + e.getMessage());
+            notes.accept("skipping " + file + " (" + origin + "): " + e.getMessage());
             return Optional.empty();
         }
     }
@@ -112,9 +112,8 @@ record LocalBinaries(Map<String, String> environment, BinaryCache cache, Version
     private static BinaryException unusableNamedBinary(Path file, UnusableBinaryException problem) {
         return new BinaryException(
                 problem.reason(),
-                "The nats-server binary " + Messages.quote(file) + ", named by " + VARIABLE + ", cannot be used: "
-                        + problem.getMessage() + ".",
+                "cannot use " + Messages.quote(file) + " from " + VARIABLE + ": " + problem.getMessage(),
                 List.of(),
-                "Name an executable nats-server of a released version, or leave it out.");
+                "Set the variable to the executable of a released nats-server version, or unset it.");
     }
 }

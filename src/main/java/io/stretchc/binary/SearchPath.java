@@ -51,8 +51,8 @@ final class SearchPath {
     /** Returns the program that a shell would run, or fails when there is none. */
     String require(String program) throws BinarySourceException {
         return findFirst(program)
-                .orElseThrow(() -> new BinarySourceException(
-                        SourceFailure.PROGRAM_MISSING, "there is no `" + program + "` on PATH"))
+                .orElseThrow(() ->
+                        new BinarySourceException(SourceFailure.PROGRAM_MISSING, "`" + program + "` not found on PATH"))
                 .toString();
     }
 }

@@ -28,20 +28,20 @@ record VersionProbe(ProcessRunner runner, Duration timeout) {
                 runner.run(List.of(executable.toAbsolutePath().toString(), "--version"), directory, timeout);
         if (!result.isSuccess()) {
             throw new UnusableBinaryException(
-                    BinaryFailure.VERSION_QUERY_FAILED, "it does not answer --version: " + result.failureReason());
+                    BinaryFailure.VERSION_QUERY_FAILED, "`--version` failed: " + result.failureReason());
         }
         Matcher output = VERSION_OUTPUT.matcher(result.out());
         Optional<ServerVersion> version = output.matches() ? ServerVersion.parse(output.group(1)) : Optional.empty();
         return version.orElseThrow(() -> new UnusableBinaryException(
                 BinaryFailure.NOT_A_RELEASE,
-                "it does not answer --version as a nats-server release does: "
+                "`--version` does not report a released nats-server version: "
                         + Messages.quote(result.out().strip())));
     }
 
     /** Checks that a file can be run, without running it. */
     static void checkExecutable(Path file) throws UnusableBinaryException {
         if (!Files.exists(file)) {
-            throw new UnusableBinaryException(BinaryFailure.NO_SUCH_FILE, "there is no such file");
+            throw new UnusableBinaryException(BinaryFailure.NO_SUCH_FILE, "no such file");
         }
         if (Files.isDirectory(file)) {
             throw new UnusableBinaryException(BinaryFailure.IS_DIRECTORY, "it is a directory");

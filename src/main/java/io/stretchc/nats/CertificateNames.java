@@ -60,16 +60,16 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
         }
     }
 
-    /** Explains that the certificate matches none of the expected names, with a remedy, as the end of a sentence. */
+    /** Explains that the certificate matches none of the expected names: a clause, then the remedy as details. */
     String describeMismatch(List<String> expected) {
-        String mismatch = "not for " + Messages.quoteAll(expected);
         if (hosts.isEmpty() && addresses.isEmpty()) {
-            return "its certificate names no host (it has no `subjectAltName`), " + mismatch
-                    + ". Give the server a certificate with its name";
+            return "the server certificate has no `subjectAltName`\n\nIssue a certificate that is valid for "
+                    + Messages.quoteAll(expected) + ".";
         }
         List<String> names = Stream.concat(hosts.stream(), addresses.stream()).toList();
-        return "its certificate is for " + Messages.quoteAll(names) + ", " + mismatch
-                + ", so another machine may have answered. If the server is the right one, as behind a forwarded port, say"
-                + " so with `--tls-name " + Messages.sanitize(names.get(0)) + "`";
+        return "the server certificate is valid for " + Messages.quoteAll(names) + ", not for "
+                + Messages.quoteAll(expected)
+                + "\n\nYou may have reached another machine. If this is the intended server, for example behind a"
+                + " forwarded port, pass `--tls-name " + Messages.sanitize(names.get(0)) + "`.";
     }
 }

@@ -173,7 +173,7 @@ public final class ClusterLock implements AutoCloseable {
 
     private State permissionFailure() {
         return new State.Unknown(Messages.format("""
-                The server answered `%s`. The system user must be allowed to publish and subscribe to
+                The server reported `%s`. The system user must be allowed to publish and subscribe to
                 `STRETCHC.APPLY.*`.""", query.connection().getLastError()));
     }
 

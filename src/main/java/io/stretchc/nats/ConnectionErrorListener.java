@@ -56,7 +56,7 @@ final class ConnectionErrorListener implements ErrorListener {
     }
 
     synchronized String describeLastError() {
-        return lastError.isEmpty() ? "" : " (the server says: " + Messages.sanitize(lastError) + ")";
+        return lastError.isEmpty() ? "" : " (server error: " + Messages.sanitize(lastError) + ")";
     }
 
     synchronized @Nullable SSLException findTlsFailure(@Nullable Throwable cause) {

@@ -84,7 +84,7 @@ final class ConnectionMonitor extends NoOpStatistics {
                 && System.nanoTime() - lastReadAt > IDLE_TIMEOUT_NANOS
                 && monitored.getStatus() == Connection.Status.CONNECTED
                 && isReconnecting.compareAndSet(false, true)) {
-            Threads.start("leave a silent server", () -> reconnect(monitored));
+            Threads.start("reconnect", () -> reconnect(monitored));
         }
     }
 

@@ -75,6 +75,6 @@ public record ConnectionSettings(
     /** Hides secrets, which must not appear in a log. */
     @Override
     public String toString() {
-        return "Login[" + displayUrls() + ", " + credentials + "]";
+        return "ConnectionSettings[" + displayUrls() + ", " + credentials + "]";
     }
 }

@@ -160,12 +160,13 @@ public final class Connector {
                 .map(Greeting::info)
                 .anyMatch(i -> i == null || i.isTLSRequired() || i.isTLSAvailable());
         if (wantsTls(settings) && !offered) {
-            throw QueryFault.tls("The login asks for TLS, but the server at " + formatUrls(candidates)
-                    + " offers none. If the cluster is meant to have none, use nats:// and no TLS files.");
+            throw QueryFault.tls("the server at " + formatUrls(candidates)
+                    + " does not offer TLS\n\nYour connection settings require it. To connect without TLS, use a nats://"
+                    + " URL and no TLS options.");
         }
         if (settings.tls().cert() == null && candidates.stream().anyMatch(Greeting::requiresClientCertificate)) {
-            throw QueryFault.tls("The server at " + formatUrls(candidates)
-                    + " requires a client certificate. Pass --tlscert and --tlskey.");
+            throw QueryFault.tls("the server at " + formatUrls(candidates)
+                    + " requires a client certificate\n\nPass --tlscert and --tlskey.");
         }
     }
 
@@ -220,23 +221,26 @@ public final class Connector {
         boolean mayBeWrongPort =
                 greetings.stream().anyMatch(g -> g.isHanging() || g.failure() == Greeting.Failure.NOT_NATS);
         String advice = mayBeWrongPort
-                ? "Check that this is the client port: monitoring, routes and leaf nodes use other ports."
-                : "Check that the server runs and that this machine can reach it, or name another one with --server.";
-        return QueryFault.unreachable("No server can be reached at " + settings.displayUrls() + ": "
-                + (reasons.isEmpty() ? "no address" : reasons) + ". " + advice);
+                ? "Check that this is the client port, not the monitoring, route or leaf node port."
+                : "Check that the server is up and reachable from this machine, or pass another URL with --server.";
+        return QueryFault.unreachable("cannot connect to " + settings.displayUrls() + ": "
+                + (reasons.isEmpty() ? "no address" : reasons) + "\n\n" + advice);
     }
 
     private static QueryFault wrongCredentialsFailure(ConnectionSettings settings, List<Greeting> candidates) {
-        return QueryFault.login("The server at " + formatUrls(candidates) + " refuses the credentials ("
-                + Messages.sanitize(settings.credentials().toString()) + ").");
+        return QueryFault.login("authorization failed at " + formatUrls(candidates) + " ("
+                + Messages.sanitize(settings.credentials().toString()) + ")");
     }
 
     private static QueryFault slowAuthenticationFailure(List<Greeting> candidates, Duration lastDuration) {
         return QueryFault.unreachable(
                 Messages.format("""
-                Authentication with the server at %s was too slow to tell whether the credentials are valid: %s attempts
-                failed, the last after %s ms. This machine or the server is probably overloaded. Run the command again,
-                or raise `authorization.timeout` on the servers.""", formatUrls(candidates), AUTH_ATTEMPTS, lastDuration.toMillis()));
+                        authentication timed out at %s
+
+                        The credentials may be valid: %s attempts failed, the last after %s ms. This machine or the
+                        server is probably overloaded.
+
+                        Run the command again, or raise `authorization.timeout` on the servers.""", formatUrls(candidates), AUTH_ATTEMPTS, lastDuration.toMillis()));
     }
 
     private static QueryFault connectionFailure(
@@ -247,11 +251,10 @@ public final class Connector {
         String urls = formatUrls(candidates);
         SSLException tls = errors.findTlsFailure(cause);
         if (tls != null) {
-            return QueryFault.tls(
-                    "TLS with the server at " + urls + " fails: " + describeTlsFailure(tls, settings) + ".");
+            return QueryFault.tls("TLS handshake with " + urls + " failed: " + describeTlsFailure(tls, settings));
         }
         return QueryFault.unreachable(
-                "The server at " + urls + " answers, but accepts no connection" + errors.describeLastError() + ".");
+                "the server at " + urls + " is up, but rejected the connection" + errors.describeLastError());
     }
 
     private static String describeTlsFailure(SSLException e, ConnectionSettings settings) {
@@ -269,33 +272,33 @@ public final class Connector {
         String text = (e + " " + e.getCause()).toLowerCase(Locale.ROOT);
         if (text.contains("pkix") || text.contains("trust")) {
             return settings.tls().ca() == null
-                    ? "Java does not trust the authority of its certificate; name the authority with --tlsca"
-                    : "its certificate was not issued by the authority in "
+                    ? "the server certificate is signed by an unknown authority\n\nPass the CA certificate with --tlsca."
+                    : "the server certificate is not signed by the CA in "
                             + Messages.quote(settings.tls().ca());
         }
         if (text.contains("expired")
                 || text.contains("certificate_required")
                 || text.contains("bad_certificate")
                 || text.contains("unknown_ca")) {
-            return "it does not accept the client certificate" + (text.contains("expired") ? ", which has expired" : "")
-                    + "; check --tlscert and --tlskey";
+            return "the server rejected the client certificate"
+                    + (text.contains("expired") ? ", which has expired" : "") + "\n\nCheck --tlscert and --tlskey.";
         }
-        return "the two sides agree on no protocol version and cipher";
+        return "no common protocol version and cipher suite";
     }
 
     /** Describes a certificate that has expired or is not valid yet. */
     private static String describeValidity(CertPathValidatorException failure) {
-        String subject = failure.getIndex() > 0 ? "the certificate of its authority" : "its certificate";
+        String subject = failure.getIndex() > 0 ? "the CA certificate" : "the server certificate";
         Optional<X509Certificate> certificate = findRejectedCertificate(failure);
         if (failure.getReason() == BasicReason.EXPIRED) {
             String when =
-                    certificate.map(c -> ", at " + c.getNotAfter().toInstant()).orElse("");
-            return subject + " has expired" + when + ". Give the servers new certificates and reload them";
+                    certificate.map(c -> " at " + c.getNotAfter().toInstant()).orElse("");
+            return subject + " expired" + when + "\n\nRenew the certificates and reload the servers.";
         }
         String when = certificate
-                .map(c -> ", only from " + c.getNotBefore().toInstant())
+                .map(c -> " (valid from " + c.getNotBefore().toInstant() + ")")
                 .orElse("");
-        return subject + " is not valid yet" + when + ". Check the clocks of this machine and of the server";
+        return subject + " is not valid yet" + when + "\n\nCheck the clocks of this machine and the server.";
     }
 
     private static Optional<X509Certificate> findRejectedCertificate(CertPathValidatorException failure) {

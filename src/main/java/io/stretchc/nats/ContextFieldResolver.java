@@ -13,9 +13,12 @@ import java.util.function.UnaryOperator;
  * Resolves the fields of a context as the {@code nats} CLI does. Instead of a secret, a field may hold {@code
  * env://NAME}, {@code file://PATH} or a {@code data:} URL.
  *
- * @param subject the source of the fields, as the subject of error messages
+ * @param subject the source of the fields, as error messages name it
  */
 record ContextFieldResolver(String subject, Map<String, String> environment) {
+    /** The remedy for a context that uses an unsupported feature. */
+    static final String USE_OPTIONS =
+            "Pass the server and the credentials as options instead, such as --server and --creds.";
     /** Omits the environment, which contains secrets. */
     @Override
     public String toString() {
@@ -83,7 +86,7 @@ record ContextFieldResolver(String subject, Map<String, String> environment) {
     private String readVariable(String field, String name) throws CredentialsException {
         String value = environment.getOrDefault(name, "");
         if (value.isEmpty()) {
-            throw invalid("its " + field + " is in the variable " + Messages.quote(name) + ", which is not set");
+            throw invalid("environment variable " + Messages.quote(name) + " for its " + field + " is not set");
         }
         return value;
     }
@@ -97,18 +100,17 @@ record ContextFieldResolver(String subject, Map<String, String> environment) {
                         Base64.getMimeDecoder().decode(reference.substring(comma + 1)), StandardCharsets.UTF_8);
             }
         } catch (IllegalArgumentException e) {
-            throw invalid("its " + field + " is not Base64");
+            throw invalid("its " + field + " is not valid Base64");
         }
-        throw invalid("its " + field + " has a form that stretchc does not support");
+        throw invalid("its " + field + " is a data URL without Base64, which is not supported");
     }
 
     private CredentialsException unsupportedScheme(String field, String scheme) {
-        return invalid("its " + field + " is kept in another program (" + scheme
-                + "://), which stretchc does not read; pass the login with flags");
+        return invalid("its " + field + " uses " + scheme + "://, which is not supported\n\n" + USE_OPTIONS);
     }
 
     CredentialsException invalid(String reason) {
-        return new CredentialsException(StretchcException.Kind.INVALID, subject + " cannot be used: " + reason + ".");
+        return new CredentialsException(StretchcException.Kind.INVALID, "cannot use " + subject + ": " + reason);
     }
 
     private static String scheme(String reference) {

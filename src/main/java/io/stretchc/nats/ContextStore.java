@@ -57,11 +57,11 @@ public record ContextStore(Map<String, String> environment) {
 
     private ConnectionSettings parseContext(String name, String text, @Nullable String password)
             throws CredentialsException {
-        var resolver = new ContextFieldResolver("The context " + Messages.quote(name), environment);
+        var resolver = new ContextFieldResolver("context " + Messages.quote(name), environment);
         JsonNode context = parseJson(resolver, text);
         for (String field : UNSUPPORTED_FIELDS) {
             if (!textField(context, field).isEmpty()) {
-                throw resolver.invalid("its " + field + " is not supported by stretchc; pass the login with flags");
+                throw resolver.invalid("`" + field + "` is not supported\n\n" + ContextFieldResolver.USE_OPTIONS);
             }
         }
         String urls = textField(context, "url");
@@ -88,11 +88,11 @@ public record ContextStore(Map<String, String> environment) {
             return name;
         }
         if (name.isEmpty() || name.contains("..") || name.matches("(?s).*[/\\\\\0].*")) {
-            throw new CredentialsException("There is no context " + Messages.quote(name)
-                    + ": this is neither the name of a context nor a .json file.");
+            throw new CredentialsException(
+                    Messages.quote(name) + " is neither a context name nor an existing .json file");
         }
         Path home = configDirectory()
-                .orElseThrow(() -> new CredentialsException("The directory of contexts is unknown: HOME is not set."));
+                .orElseThrow(() -> new CredentialsException("cannot locate the nats CLI contexts: HOME is not set"));
         Path file = home.resolve("context").resolve(name + ".json");
         if (!Files.isRegularFile(file)) {
             List<String> known = Directories.list(home.resolve("context")).stream()
@@ -102,7 +102,7 @@ public record ContextStore(Map<String, String> environment) {
                     .sorted()
                     .toList();
             String hint = NameSuggester.didYouMean(name, known);
-            throw new CredentialsException("There is no context " + Messages.quote(name) + "; there are: "
+            throw new CredentialsException("context " + Messages.quote(name) + " not found\n\nAvailable contexts: "
                     + Messages.quoteAll(known) + "." + hint);
         }
         return file.toString();
@@ -123,7 +123,7 @@ public record ContextStore(Map<String, String> environment) {
 
     /** Reads credentials from command-line options, keyed and interpreted like the fields of a context. */
     public Credentials parseCredentials(Map<String, String> options) throws CredentialsException {
-        return new ContextFieldResolver("The login of the options", environment)
+        return new ContextFieldResolver("the given credentials", environment)
                 .readCredentials(f -> options.getOrDefault(f, ""));
     }
 
@@ -136,7 +136,7 @@ public record ContextStore(Map<String, String> environment) {
             return tree;
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-            throw resolver.invalid("it is not JSON, see line " + line);
+            throw resolver.invalid("invalid JSON at line " + line);
         }
     }
 

@@ -33,7 +33,7 @@ final class CredentialFile {
     }
 
     private static String describeUnusable(String fileKind, String path, String reason) {
-        return "The " + fileKind + " " + Messages.quote(path) + " cannot be used: " + reason + ".";
+        return "cannot use " + fileKind + " " + Messages.quote(path) + ": " + reason;
     }
 
     /** Replaces {@code ~} and variables in a path, as the {@code nats} CLI does. */

@@ -61,8 +61,8 @@ public sealed interface Credentials {
             }
             return expiry == 0 || expiry > now.plus(EXPIRY_WARNING_PERIOD).getEpochSecond()
                     ? Optional.empty()
-                    : Optional.of("This login ends on " + Instant.ofEpochSecond(expiry)
-                            + ". Get new credentials before: without them, nobody can watch or repair the cluster.");
+                    : Optional.of("Warning: these credentials expire at " + Instant.ofEpochSecond(expiry)
+                            + ". Renew them: stretchc cannot monitor or recover the cluster without them.");
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.stretchc.nats;
 import io.stretchc.language.diag.FailureReason;
 import io.stretchc.language.diag.StretchcException;
 
-/** Credentials cannot be used: a context, a key or a variable is missing or invalid. The message is a sentence. */
+/** Credentials cannot be used: a context, a key or a variable is missing or invalid. */
 public final class CredentialsException extends StretchcException {
     /** Creates an exception for missing credentials. The message should include a remedy. */
     public CredentialsException(String message) {

@@ -40,16 +40,16 @@ public record Greeting(
 
     /** Why an address sent no greeting. */
     public enum Failure {
-        INVALID_ADDRESS("the address is not valid"),
-        UNKNOWN_HOST("the host name is unknown"),
-        NO_ROUTE("there is no route to the host"),
+        INVALID_ADDRESS("invalid URL"),
+        UNKNOWN_HOST("unknown host"),
+        NO_ROUTE("no route to host"),
         /** Nothing has come back so far, not even a refusal. */
-        TIMED_OUT("there is no answer in time"),
-        REFUSED("the connection was refused"),
-        BROKEN("the connection broke"),
+        TIMED_OUT("connection timed out"),
+        REFUSED("connection refused"),
+        BROKEN("connection lost"),
         /** The server may be suspended, or may expect the TLS handshake first. */
-        NOTHING_SENT("the connection is accepted, but nothing is sent"),
-        NOT_NATS("the answer is not from a nats-server");
+        NOTHING_SENT("connected, but the server sent no INFO"),
+        NOT_NATS("not a nats-server");
 
         private final String description;
 

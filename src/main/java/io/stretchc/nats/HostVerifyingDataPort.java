@@ -33,7 +33,7 @@ public final class HostVerifyingDataPort extends SocketDataPort {
         host = names.get(0);
         super.upgradeToSecure();
         if (!(socket instanceof SSLSocket secured)) {
-            throw new SSLException("the handshake did not end in time");
+            throw new SSLException("the handshake timed out");
         }
         var certificateNames =
                 CertificateNames.of((X509Certificate) secured.getSession().getPeerCertificates()[0]);

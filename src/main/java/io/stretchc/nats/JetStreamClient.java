@@ -71,7 +71,7 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
 
     /** Requests the state of a stream; empty if it does not exist. */
     public Optional<StreamInfo> findStream(String name, Duration timeout) throws QueryFault {
-        return retry("The stream " + Messages.quote(name), timeout, () -> {
+        return retry("Stream " + Messages.quote(name), timeout, () -> {
             try {
                 return Optional.of(management().getStreamInfo(name));
             } catch (JetStreamApiException e) {
@@ -106,16 +106,16 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
                 if (e.getErrorCode() < FIRST_SERVER_ERROR_STATUS
                         || e.getApiErrorCode() == ErrorCode.NOT_ENABLED_FOR_ACCOUNT.number()) {
                     throw QueryFault.lost(
-                            subject + " was refused by the cluster: " + reason + " (" + e.getApiErrorCode() + ").");
+                            subject + " was rejected by the cluster: " + reason + " (" + e.getApiErrorCode() + ").");
                 }
             } catch (IOException | IllegalStateException e) {
                 LOG.debug("{}: no reply", subject);
-                reason = "there is no answer";
+                reason = "no response";
             }
             if (System.nanoTime() > deadline) {
                 throw QueryFault.lost(subject + " is not available: " + reason + ".");
             }
-            sleep(RETRY_PAUSE_MILLIS, () -> QueryFault.lost("Interrupted while asking the cluster."));
+            sleep(RETRY_PAUSE_MILLIS, () -> QueryFault.lost("Interrupted while querying the cluster."));
         }
     }
 

@@ -90,10 +90,11 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                 throw e;
             }
             String remedy = clusterSettings.system().credentials() instanceof Credentials.None
-                    ? " Pass a login with"
-                    : " The login is that of " + clusterSettings.origin() + ": check it, or pass another one with";
+                    ? "Pass credentials for the system account with"
+                    : "The credentials come from " + clusterSettings.origin() + ". Check them, or pass others with";
             throw new QueryFault(
-                    e.reason(), e.getMessage() + remedy + " --context, --creds, --nkey, or --user and --password-env.");
+                    e.reason(),
+                    e.getMessage() + "\n\n" + remedy + " --context, --creds, --nkey, or --user and --password-env.");
         }
     }
 
@@ -165,9 +166,9 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
         try {
             return operation.run();
         } catch (InterruptedException e) {
-            throw Threads.restoreInterrupt(QueryFault.lost("Interrupted while asking the cluster."));
+            throw Threads.restoreInterrupt(QueryFault.lost("Interrupted while querying the cluster."));
         } catch (IllegalStateException | IOException e) {
-            throw QueryFault.lost("The connection to the cluster broke.");
+            throw QueryFault.lost("The connection to the cluster was lost.");
         }
     }
 

@@ -67,13 +67,13 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             while (true) {
                 Message message = subscription.nextMessage(quiet);
                 if (message == null) {
-                    throw TransferException.retryable("no data came for " + quiet.toSeconds() + " s");
+                    throw TransferException.retryable("no data received for " + quiet.toSeconds() + " s");
                 }
                 if (message.isStatusMessage() || message.getData().length == 0) {
                     Status status = message.getStatus();
                     if (message.isStatusMessage() && status.getCode() != STATUS_END_OF_STREAM) {
                         String reason = status.getCode() + " " + Messages.sanitize(String.valueOf(status.getMessage()));
-                        throw TransferException.retryable("the server ended the transfer: " + reason);
+                        throw TransferException.retryable("the server aborted the transfer: " + reason);
                     }
                     return response;
                 }
@@ -85,7 +85,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         } catch (InterruptedException e) {
             throw interruptedException();
         } catch (IllegalStateException e) {
-            throw TransferException.retryable("the connection broke");
+            throw TransferException.retryable("connection lost");
         } finally {
             if (subscription.isActive()) {
                 subscription.unsubscribe();
@@ -121,7 +121,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             }
             return JetStreamClient.payloadText(request(subject, "", timeout));
         } catch (IllegalStateException e) {
-            throw TransferException.retryable("the connection broke");
+            throw TransferException.retryable("connection lost");
         }
     }
 
@@ -165,7 +165,7 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         String subject =
                 JsonText.parseOrMissing(response).path("deliver_subject").asText();
         if (subject.isEmpty()) {
-            throw TransferException.permanent("the server did not say where to send the archive");
+            throw TransferException.permanent("the server's response has no deliver subject");
         }
         return subject;
     }
@@ -207,16 +207,16 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
             if (e instanceof CancellationException && System.nanoTime() - start < timeout.toNanos() / 2) {
                 return null;
             }
-            throw TransferException.retryable("no answer within " + timeout.toSeconds() + " s");
+            throw TransferException.retryable("no response within " + timeout.toSeconds() + " s");
         }
     }
 
     private static TransferException noRespondersException() {
-        return TransferException.retryable("no server listens for the archive any more");
+        return TransferException.retryable("no responders for the transfer");
     }
 
     private static TransferException interruptedException() {
-        return Threads.restoreInterrupt(TransferException.permanent("it was interrupted"));
+        return Threads.restoreInterrupt(TransferException.permanent("interrupted"));
     }
 
     @Override

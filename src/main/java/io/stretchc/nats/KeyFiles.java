@@ -19,7 +19,7 @@ public final class KeyFiles {
         Matcher jwt = JWT.matcher(text);
         Matcher seed = SEED.matcher(text);
         if (!jwt.find()) {
-            throw CredentialFile.unreadable("creds file", path, "it holds no NATS USER JWT block");
+            throw CredentialFile.unreadable("creds file", path, "it contains no NATS USER JWT block");
         }
         return new Credentials.UserJwt(jwt.group(1), seed.find() ? seed.group() : null);
     }
@@ -27,8 +27,7 @@ public final class KeyFiles {
     static Credentials parseNkey(String text, String path) throws CredentialsException {
         Matcher seed = SEED.matcher(text);
         if (!seed.find()) {
-            throw CredentialFile.unreadable(
-                    "nkey file", path, "it holds no seed of a user; such a seed begins with SU");
+            throw CredentialFile.unreadable("nkey file", path, "it contains no user seed (starting with SU)");
         }
         return new Credentials.NkeySeed(seed.group());
     }

@@ -17,7 +17,7 @@ record NkeyAuthHandler(@Nullable NKey key, @Nullable String jwt) implements Auth
         try {
             return NKey.fromSeed(seed.strip().toCharArray());
         } catch (IllegalArgumentException e) {
-            throw new CredentialsException("The nkey seed is not valid: it must begin with SU and be complete.");
+            throw new CredentialsException("invalid nkey seed: expected a complete user seed, starting with SU");
         }
     }
 

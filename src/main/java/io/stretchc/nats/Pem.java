@@ -28,15 +28,15 @@ final class Pem {
     /** What makes a PEM file unusable. */
     enum Defect implements FailureReason {
         /** The file has no certificate block. */
-        NO_CERTIFICATE("it holds no certificate"),
+        NO_CERTIFICATE("it contains no certificate"),
         /** The file has no private key block. */
-        NO_PRIVATE_KEY("it holds no private key"),
+        NO_PRIVATE_KEY("it contains no private key"),
         /** The key needs a passphrase. */
         ENCRYPTED_KEY("the key is encrypted; save it without a passphrase"),
         /** The key block cannot be decoded. */
-        UNREADABLE_KEY("its key is cut off, or of a type that Java does not support"),
+        UNREADABLE_KEY("the key is truncated or of an unsupported type"),
         /** A block is incomplete. */
-        TRUNCATED("it is cut off");
+        TRUNCATED("it is truncated");
 
         private final String description;
 

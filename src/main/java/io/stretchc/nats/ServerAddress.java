@@ -40,8 +40,8 @@ public record ServerAddress(String host, int port, boolean tls) {
     }
 
     private static CredentialsException invalid(String url) {
-        return new CredentialsException("The server address " + Messages.quote(forDisplay(url))
-                + " is not valid; write it as nats://HOST:PORT or tls://HOST:PORT.");
+        return new CredentialsException("invalid server URL " + Messages.quote(forDisplay(url))
+                + ": expected nats://HOST:PORT or tls://HOST:PORT");
     }
 
     /** Returns a URL for display, without credentials or control characters. */

@@ -24,7 +24,7 @@ final class SslContexts {
             context.init(keyManagers(files), trustManagers(files), null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
-            throw new CredentialsException("TLS cannot be set up with these files.");
+            throw new CredentialsException("cannot set up TLS with the given certificate files");
         }
     }
 
@@ -35,7 +35,7 @@ final class SslContexts {
         if (files.ca() != null) {
             store = emptyKeyStore();
             int i = 0;
-            for (Certificate certificate : read("certificate authority", files.ca(), Pem::parseCertificates)) {
+            for (Certificate certificate : read("CA certificate", files.ca(), Pem::parseCertificates)) {
                 store.setCertificateEntry("ca" + i++, certificate);
             }
         }
@@ -49,7 +49,8 @@ final class SslContexts {
             return new KeyManager[0];
         }
         if (files.cert() == null || files.key() == null) {
-            throw new CredentialsException("A TLS certificate and its key go together; one of them is missing.");
+            throw new CredentialsException(
+                    "a client certificate and its key must be given together (--tlscert and --tlskey)");
         }
         List<Certificate> chain = read("certificate", files.cert(), Pem::parseCertificates);
         PrivateKey key = read("private key", files.key(), Pem::parsePrivateKey);
@@ -77,7 +78,7 @@ final class SslContexts {
         } catch (Pem.InvalidPemException e) {
             throw CredentialFile.invalidPem(fileKind, path, e.defect());
         } catch (GeneralSecurityException e) {
-            throw CredentialFile.unreadable(fileKind, path, "it holds no " + fileKind + " that can be read");
+            throw CredentialFile.unreadable(fileKind, path, "it contains no valid " + fileKind);
         }
     }
 }

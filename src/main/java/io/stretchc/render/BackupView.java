@@ -58,14 +58,13 @@ public record BackupView(List<StreamResult> results) {
     public static String describeMissingConsumers(BackupManifest manifest) {
         var caveat = new StringBuilder();
         if (!manifest.unreachableConsumers().isEmpty()) {
-            caveat.append("; POSITIONS NOT BACKED UP of consumers without a leader: ")
+            caveat.append("; POSITIONS NOT BACKED UP for consumers without a leader: ")
                     .append(manifest.unreachableConsumers().stream()
                             .map(Messages::sanitize)
                             .collect(Collectors.joining(", ")));
         }
         if (manifest.fingerprint().isEmpty()) {
-            caveat.append(
-                    "; the consumers could not be listed, so any with no replica on a reachable server are missing");
+            caveat.append("; consumers could not be listed, so any with no replica on a reachable server are missing");
         }
         return caveat.toString();
     }
@@ -74,7 +73,7 @@ public record BackupView(List<StreamResult> results) {
     public String renderText() {
         var text = new TextLines();
         for (StreamResult line : results) {
-            String name = Messages.sanitize(line.account()) + " " + Messages.sanitize(line.stream());
+            String name = Messages.sanitize(line.account()) + "/" + Messages.sanitize(line.stream());
             if (line.outcome() instanceof Outcome.Failed failed) {
                 text.addLine("%s: NOT BACKED UP: %s", name, Messages.sanitizeSentence(failed.reason()));
             } else {
@@ -90,7 +89,7 @@ public record BackupView(List<StreamResult> results) {
                 .mapToLong(BackupManifest.FileChecksum::bytes)
                 .sum();
         String unchanged = outcome instanceof Outcome.Unchanged
-                ? "; already backed up, unchanged since " + manifest.createdAt()
+                ? "; skipped, no change since the backup of " + manifest.createdAt()
                 : "";
         return Messages.formatCount(manifest.state().messages(), "message") + ", last sequence "
                 + manifest.state().lastSequence() + ", "

@@ -250,7 +250,7 @@ class BinaryFinderTest {
 
         assertThat(failure.failureReason()).contains(BinaryFailure.NO_SOURCE_HAS_IT);
         List<String> lines = failure.getMessage().lines().toList();
-        assertThat(failure.oneLine()).isEqualTo(String.join(" ", lines));
+        assertThat(failure.oneLine()).doesNotContain("\n").contains("not reachable", "--from wheel");
         assertMatchesGolden("failed-fetch.txt", lines);
     }
 

@@ -108,7 +108,7 @@ final class ContextStoreTest {
     }
 
     @Test
-    void invalidContextIsRejectedWithOneSentence() throws Exception {
+    void invalidContextIsRejectedWithASummaryAndAtMostOneRemedy() throws Exception {
         context("broken", "{\n\"url\": nats");
         context("list", "[]");
         context("unset", "{\"user\":\"u\",\"password\":\"env://NOPE\"}");
@@ -134,7 +134,7 @@ final class ContextStoreTest {
                     .as(name)
                     .isInstanceOf(CredentialsException.class)
                     .message()
-                    .matches("[A-Z][^\\n]*[.?]");
+                    .matches("[^\\n]+(\\n\\n[^\\n]+)?");
         }
         assertThatThrownBy(() -> contexts.load("brokn"))
                 .hasMessageEndingWith(NameSuggester.didYouMean("brokn", List.of("broken")))

@@ -39,8 +39,8 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
             throws QueryFault, BackupException {
         List<StreamState> selected = select(snapshot, onlyAccounts, onlyStreams);
         for (Gap gap : snapshot.gaps()) {
-            console.say(
-                    "  not seen: " + Messages.sanitize(gap.subject()) + ": " + Messages.sanitizeSentence(gap.reason()));
+            console.say("Warning: could not check " + Messages.sanitize(gap.subject()) + ": "
+                    + Messages.sanitizeSentence(gap.reason()));
         }
         var lines = new ArrayList<StreamResult>();
         var possible = new ArrayList<StreamState>();
@@ -65,13 +65,13 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
                 .toList();
         for (String name : onlyStreams) {
             if (selected.stream().noneMatch(stream -> stream.name().equals(name))) {
-                throw new BackupException("The cluster has no stream " + Messages.quote(name)
-                        + (onlyAccounts.isEmpty() ? "" : " in " + Messages.quoteAll(onlyAccounts)) + ".");
+                throw new BackupException("stream " + Messages.quote(name) + " not found"
+                        + (onlyAccounts.isEmpty() ? "" : " in account " + Messages.quoteAll(onlyAccounts)));
             }
         }
         for (String name : onlyAccounts) {
             if (selected.stream().noneMatch(stream -> stream.account().equals(name))) {
-                throw new BackupException("The cluster has no streams in an account " + Messages.quote(name) + ".");
+                throw new BackupException("no streams found in account " + Messages.quote(name));
             }
         }
         return selected;
@@ -82,11 +82,11 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
             return Optional.of(accounts.describeMissingCredentials(stream.account()));
         }
         if (stream.now().leader() == null) {
-            return Optional.of("it has no leader");
+            return Optional.of("the stream has no leader");
         }
         if (stream.config().isMemoryStorage()
                 && !ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(leaderVersion(stream, snapshot))) {
-            return Optional.of("it is kept in memory, and nats-server before 2.15 cannot back up such streams");
+            return Optional.of("nats-server before 2.15 cannot back up streams with memory storage");
         }
         return Optional.empty();
     }
@@ -107,7 +107,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
         long totalBytes = streams.stream().mapToLong(StreamState::bytes).sum();
         try (var directory = BackupDirectory.open(outputDirectory)) {
             var progress = new TransferProgress(
-                    console, "backing up " + Messages.formatCount(streams.size(), "stream"), totalBytes);
+                    console, "Backing up " + Messages.formatCount(streams.size(), "stream"), totalBytes);
             var settings = new StreamBackups.Settings(chunkBytes, windowBytes, CHUNK_TIMEOUT);
             var backups = new StreamBackups(directory, accounts, console.clock()::now, settings);
             var tasks = new ArrayList<Callable<StreamResult>>();
@@ -125,7 +125,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
         } catch (QueryFault | BackupException | RuntimeException e) {
             throw e;
         } catch (InterruptedException e) {
-            throw new BackupException("Interrupted. Run the same command again to continue.");
+            throw new BackupException("the backup was interrupted\n\nRun the same command again to resume it.");
         } catch (Exception e) {
             throw new IllegalStateException("a backup ended in an unknown way", e);
         }

@@ -35,7 +35,7 @@ record CopiedStream(Path directory, String account, String name) {
                     .sorted(Comparator.comparing(CopiedStream::account).thenComparing(CopiedStream::name))
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new BackupException("The copy in " + Messages.quote(storeCopy) + " cannot be read.");
+            throw new BackupException("cannot read the store " + Messages.quote(storeCopy));
         }
         List<CopiedStream> matches = all.stream()
                 .filter(s -> s.name.equals(name) && (account == null || s.account.equals(account)))
@@ -43,20 +43,21 @@ record CopiedStream(Path directory, String account, String name) {
         if (matches.size() > 1) {
             throw new BackupException(
                     Messages.format("""
-                    Several streams below `%s` are called `%s`, in %s. Name the account with `--account`, or the
-                    directory of one server.""", storeCopy, name, distinctNames(matches, CopiedStream::account)));
+        found more than one stream `%s` in `%s`
+
+        Accounts with this stream: %s. Select one with `--account`, or pass the store of a single
+        server.""", name, storeCopy, distinctNames(matches, CopiedStream::account)));
         }
         if (matches.isEmpty()) {
             String hint = all.isEmpty()
-                    ? ". Name the store of a server: the directory that contains `jetstream`."
-                    : Messages.format(", but there are %s.", distinctNames(all, CopiedStream::name));
-            throw new BackupException(
-                    "There is no stream " + Messages.quote(name) + " below " + Messages.quote(storeCopy) + hint);
+                    ? "Pass the store directory of a server: the one that contains `jetstream`."
+                    : Messages.format("Streams in this store: %s", distinctNames(all, CopiedStream::name));
+            throw new BackupException(Messages.format("stream `%s` not found in `%s`\n\n%s", name, storeCopy, hint));
         }
         if (Files.exists(matches.get(0).directory.resolve("meta.key"))) {
             throw new BackupException(
-                    "The store is encrypted. Start a nats-server of its own on a copy, with the key of the"
-                            + " cluster, and use `stretchc backup` there.");
+                    "cannot salvage from an encrypted store\n\nStart a standalone nats-server on a copy of the store,"
+                            + " with the cluster's encryption key. Then run `stretchc backup` against that server.");
         }
         return matches.get(0);
     }
@@ -83,9 +84,9 @@ record CopiedStream(Path directory, String account, String name) {
         try {
             return StoredConfig.read(Files.readString(file))
                     .orElseThrow(
-                            () -> new BackupException(Messages.quote(file) + " is not the configuration of a stream."));
+                            () -> new BackupException(Messages.quote(file) + " is not a valid stream configuration"));
         } catch (IOException e) {
-            throw new BackupException(Messages.quote(file) + " cannot be read.");
+            throw new BackupException("cannot read " + Messages.quote(file));
         }
     }
 

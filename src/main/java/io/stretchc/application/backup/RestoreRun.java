@@ -75,6 +75,12 @@ public record RestoreRun(
             return backup.file().stream();
         }
 
+        String displayName() {
+            return account.isEmpty()
+                    ? Messages.sanitize(stream())
+                    : Messages.sanitize(account) + "/" + Messages.sanitize(stream());
+        }
+
         StreamId streamId() {
             return new StreamId(account, stream());
         }
@@ -95,7 +101,7 @@ public record RestoreRun(
                 restores.add(verifyBackup(candidate, credentials));
             } catch (BackupException e) {
                 anyDamaged = true;
-                console.say("stretchc: " + e.getMessage());
+                console.printError(e.getMessage());
             }
         }
         if (anyDamaged) {
@@ -127,9 +133,9 @@ public record RestoreRun(
         StoredBackup.Verified verified = candidate.backup().verify();
         String name = verified.file().stream();
         if (name.isEmpty() || name.matches(INVALID_STREAM_NAME)) {
-            throw new BackupException(Messages.format("""
-                    The backup in `%s` is of a stream `%s`, and nats-server accepts no stream of that
-                    name.""", candidate.backup().directory(), name));
+            throw new BackupException(Messages.format(
+                    "the backup in `%s` has an invalid stream name: `%s`",
+                    candidate.backup().directory(), name));
         }
         return new PendingRestore(checkOnly ? candidate.account() : targetAccount(candidate, credentials), verified);
     }
@@ -146,8 +152,10 @@ public record RestoreRun(
         List<BackupSearch.Candidate> selected =
                 all.stream().filter(this::isSelected).toList();
         if (selected.isEmpty()) {
-            throw new BackupException("There is no matching backup below " + Messages.quote(directory)
-                    + (all.isEmpty() ? "" : ", but there are other backups") + ".");
+            throw new BackupException(
+                    all.isEmpty()
+                            ? Messages.format("no backups found in `%s`", directory)
+                            : Messages.format("no backup in `%s` matches `--account` and `--stream`", directory));
         }
         return selected;
     }
@@ -182,8 +190,9 @@ public record RestoreRun(
             return known.first();
         }
         throw new BackupException(Messages.format("""
-                The backup in `%s` does not say which account it belongs to; name the account with
-                `--account`.""", candidate.backup().directory()));
+                the backup in `%s` does not record its account
+
+                Pass the account with `--account`.""", candidate.backup().directory()));
     }
 
     private static void checkNoDuplicates(List<PendingRestore> restores) throws BackupException {
@@ -193,9 +202,10 @@ public record RestoreRun(
             if (other != null) {
                 throw new BackupException(Messages.format(
                         """
-                        There are two backups of the stream `%s`, in `%s` and `%s`. Name the directory of one of
-                        them.""",
-                        pending.stream(),
+                        found two backups of stream `%s`
+
+                        They are in `%s` and `%s`. Pass one of these directories.""",
+                        pending.streamId(),
                         other.backup().directory(),
                         pending.backup().directory()));
             }
@@ -215,17 +225,17 @@ public record RestoreRun(
                         .forEach(name -> existingStreams.add(new StreamId(pending.account(), name)));
             }
             if (existingStreams.contains(pending.streamId())) {
-                refusals.add(Messages.format("""
-                        The stream `%s` of `%s` exists already. Delete it first if you want to replace
-                        it.""", pending.stream(), pending.account()));
+                refusals.add(Messages.format(
+                        "Stream `%s` already exists. To replace it, delete it first.", pending.streamId()));
             }
             Optional.ofNullable(version)
                     .flatMap(v -> pending.backup().findRestoreObstacle(v))
                     .ifPresent(refusals::add);
         }
-        refusals.forEach(refusal -> console.say("refused: " + refusal));
+
         if (!refusals.isEmpty()) {
-            throw new CommandExitException(ExitCode.REFUSED, null);
+            throw new CommandExitException(
+                    ExitCode.REFUSED, "cannot restore; no changes were made\n\n" + String.join("\n", refusals));
         }
     }
 
@@ -251,9 +261,10 @@ public record RestoreRun(
             for (PendingRestore pending : inAccount) {
                 for (StreamInspector.StreamSources sourcing : allStreams) {
                     if (sourcing.sources().contains(pending.stream())) {
-                        console.say(Messages.format("""
-                            note: the stream `%s` has `%s` as its source, and on nats-server %s it takes every restored
-                            message of it once more.""", sourcing.stream(), pending.stream(), version));
+                        console.say(Messages.format(
+                                """
+                                Warning: stream `%s` will receive duplicates. It sources from `%s`, and nats-server %s
+                                sources all restored messages again.""", new StreamId(accountName, sourcing.stream()), pending.streamId(), version));
                     }
                 }
             }
@@ -268,23 +279,22 @@ public record RestoreRun(
     }
 
     private void restore(PendingRestore pending, Accounts accounts, ReplicaStores stores) throws QueryFault {
-        String streamTitle =
-                "the stream " + Messages.quote(pending.stream()) + " of " + Messages.quote(pending.account());
+        String streamTitle = "stream " + Messages.quote(pending.streamId());
         try {
             long size = Files.size(pending.backup().archive());
-            var progress = new TransferProgress(console, "restoring " + Messages.sanitize(pending.stream()), size);
+            var progress = new TransferProgress(console, "Restoring " + pending.displayName(), size);
             pending.backup().restore(accounts.transfer(pending.account()), tags, replicas, progress::addBytes);
         } catch (TransferException e) {
             boolean exists = e.hasError(ErrorCode.RESTORE_NAME_IN_USE);
             String remedy = e.hasError(ErrorCode.NO_SUITABLE_PEERS)
-                    ? " Name other servers with `--tag`, or fewer `--replicas`."
+                    ? "\n\nSelect other servers with `--tag`, or lower `--replicas`."
                     : "";
-            console.say((exists ? "refused: " : "stretchc: ") + streamTitle + " was not restored: " + e.getMessage()
-                    + "." + remedy);
-            throw new CommandExitException(exists ? ExitCode.REFUSED : ExitCode.STOPPED, null);
+            throw new CommandExitException(
+                    exists ? ExitCode.REFUSED : ExitCode.STOPPED,
+                    "cannot restore " + streamTitle + ": " + e.getMessage() + remedy);
         } catch (IOException e) {
             throw new CommandExitException(
-                    ExitCode.STOPPED, streamTitle + " was not restored: its backup can no longer be read.");
+                    ExitCode.STOPPED, "cannot restore " + streamTitle + ": its backup is no longer readable");
         }
         StreamInspector.Info info = awaitReplicated(
                         pending, new StreamInspector(accounts.query(pending.account())), stores)
@@ -292,20 +302,17 @@ public record RestoreRun(
                         () -> new CommandExitException(
                                 ExitCode.STOPPED,
                                 streamTitle
-                                        + " was restored, but does not have all its replicas yet. Check it with `stretchc status`."));
+                                        + " was restored, but is not fully replicated yet\n\nCheck it with `stretchc status`."));
         var missingConsumers = new ConsumerRestore(pending.backup());
         recreateConsumers(missingConsumers, accounts.query(pending.account()), streamTitle);
-        missingConsumers
-                .remarks()
-                .forEach(remark -> console.say(Messages.sanitize(pending.account()) + "/"
-                        + Messages.sanitize(pending.stream()) + ": " + remark));
+        missingConsumers.remarks().forEach(remark -> console.say(pending.displayName() + ": " + remark));
         int consumers = pending.consumerCount();
-        console.println(Messages.sanitize(pending.account()) + " " + Messages.sanitize(pending.stream()) + ": "
+        console.println(pending.displayName() + ": restored, "
                 + Messages.formatCount(info.state().messages(), "message")
                 + ", last sequence " + info.state().lastSequence() + ", " + Messages.formatCount(consumers, "consumer")
                 + ", "
                 + Messages.formatCount(info.replicas(), "replica")
-                + (info.leader().isEmpty() ? "" : ", led by " + Messages.sanitize(info.leader())));
+                + (info.leader().isEmpty() ? "" : ", leader " + Messages.sanitize(info.leader())));
     }
 
     /** Creates the consumers that the archive lacks. Right after a restore, the first attempts may fail. */
@@ -325,8 +332,11 @@ public record RestoreRun(
             throw new CommandExitException(
                     ExitCode.STOPPED,
                     Messages.format("""
-                    %s was restored without some of its consumers: %s. Their settings and positions are in %s; create
-                    them with `nats consumer add`.""", stream, failure.get(), Messages.escapeControls(manifest.toString())));
+                            %s was restored without some of its consumers
+
+                            Cause: %s.
+
+                            Create them with `nats consumer add`. Their settings and positions are in %s.""", stream, failure.get(), Messages.escapeControls(manifest.toString())));
         }
     }
 
@@ -369,8 +379,8 @@ public record RestoreRun(
         List<Long> lastSequences = stores.lastSequences(pending.account(), pending.stream());
         if (lastSequences.isEmpty()) {
             console.say(Messages.format("""
-                    Not checked: whether each replica of `%s` has its messages yet. No server reported the stream to
-                    this user; that needs the system account.""", pending.account() + "/" + pending.stream()));
+                    Warning: cannot check that every replica of `%s` has all messages. This check needs credentials
+                    for the system account.""", pending.streamId()));
             return true;
         }
         long completeReplicas = lastSequences.stream()
@@ -381,9 +391,7 @@ public record RestoreRun(
 
     private static String describeVerified(PendingRestore pending) {
         BackupManifest.State savedState = pending.backup().file().counts();
-        return (pending.account().isEmpty() ? "" : Messages.sanitize(pending.account()) + " ")
-                + Messages.sanitize(pending.stream())
-                + ": complete, "
+        return pending.displayName() + ": verified, "
                 + Messages.formatCount(savedState.messages(), "message") + ", last sequence "
                 + savedState.lastSequence()
                 + ", "

@@ -24,6 +24,7 @@ import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,8 +73,8 @@ public record SalvageRun(
                 AtomicFile.delete(workDirectory);
             }
         } catch (IOException e) {
-            throw new BackupException("The messages cannot be copied to " + Messages.quote(outputDirectory)
-                    + "; it needs room for two copies of the stream.");
+            throw new BackupException("cannot copy the messages to " + Messages.quote(outputDirectory)
+                    + "\n\nCheck that the directory is writable, and has free space for twice the size of the stream.");
         }
     }
 
@@ -82,7 +83,7 @@ public record SalvageRun(
             return new BinaryFinder(console.environment(), console.err()::println, console.clock()::now)
                     .fetch(WantedVersion.exactly(version));
         } catch (BinaryException e) {
-            throw new BackupException(e.oneLine());
+            throw new BackupException(e.getMessage());
         }
     }
 
@@ -115,8 +116,10 @@ public record SalvageRun(
             }
             long messages = messageCount(inspector, copied.name());
             if (messages == 0) {
-                console.println("The store has no message of " + Messages.quote(copied.name())
-                        + (afterSequence > 0 ? " after sequence " + afterSequence : "") + ".");
+                console.println(
+                        "Nothing to salvage: stream " + Messages.quote(new StreamId(copied.account(), copied.name()))
+                                + " has no messages in this store"
+                                + (afterSequence > 0 ? " after sequence " + afterSequence : "") + ".");
                 return ExitCode.OK;
             }
             String name = copied.name();
@@ -128,20 +131,21 @@ public record SalvageRun(
                     .backUp(new StreamBackups.Target(copied.account(), name, "", version, List.of()), bytes -> {});
             if (outcome instanceof Outcome.Failed failed) {
                 return console.fail(
-                        ExitCode.STOPPED, Messages.quote(name) + " was not saved: " + failed.reason() + ".");
+                        ExitCode.STOPPED,
+                        "cannot salvage stream " + Messages.quote(new StreamId(copied.account(), name)) + ": "
+                                + failed.reason());
             }
             long savedMessages = messageCount(inspector, name);
-            console.println(Messages.sanitize(copied.account()) + " " + Messages.sanitize(name) + ": "
+            console.println(Messages.sanitize(copied.account()) + "/" + Messages.sanitize(name) + ": "
                     + Messages.formatCount(savedMessages, "message") + " saved in " + outputDirectory);
             console.err()
-                    .println("Bring " + (savedMessages == 1 ? "it" : "them")
-                            + " into a cluster with: stretchc restore-stream "
+                    .println("To restore the backup, run: stretchc restore-stream "
                             + DisplayedArgument.quote(outputDirectory) + " --replicas "
                             + copied.readConfig().replicas() + " --topology TOPOLOGY");
             if (savedMessages < messages) {
                 console.say(Messages.format("""
-                        note: %s of %s messages were left out, since nats-server takes each message id once. Without `--as`,
-                        all of them are saved.""", messages - savedMessages, messages));
+                        Warning: %s of %s messages were dropped because they have duplicate message IDs. To keep all
+                        messages, run this command without `--as`.""", messages - savedMessages, messages));
             }
             return ExitCode.OK;
         }
@@ -186,12 +190,11 @@ public record SalvageRun(
 
     private static void request(ClusterQuery query, String api, String payload) throws QueryFault, BackupException {
         Reply reply = query.ask(ConnectionSettings.DEFAULT_API_PREFIX + "." + api, payload, REQUEST_TIMEOUT);
-        Optional<String> error = reply instanceof Reply.Answer
-                ? reply.error().map(JetStreamApiError::text)
-                : Optional.of("there is no answer");
+        Optional<String> error =
+                reply instanceof Reply.Answer ? reply.error().map(JetStreamApiError::text) : Optional.of("no response");
         if (error.isPresent()) {
-            throw new BackupException(
-                    "nats-server refused `" + api + "`: " + Messages.sanitizeSentence(error.get()) + ".");
+            throw new BackupException("the temporary nats-server rejected " + Messages.quote(api) + ": "
+                    + Messages.sanitizeSentence(error.get()));
         }
     }
 }

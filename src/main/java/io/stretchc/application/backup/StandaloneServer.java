@@ -79,8 +79,8 @@ final class StandaloneServer implements AutoCloseable {
                 console.pause(POLL_INTERVAL);
             }
             List<String> log = Files.readAllLines(server.log());
-            throw new BackupException("nats-server " + server.version() + " ended: "
-                    + Messages.sanitizeSentence(log.isEmpty() ? "it said nothing" : log.get(log.size() - 1)));
+            throw new BackupException("the temporary nats-server " + server.version() + " exited: "
+                    + Messages.sanitizeSentence(log.isEmpty() ? "its log is empty" : log.get(log.size() - 1)));
         } catch (LocalServerException | IOException e) {
             throw new BackupException(String.valueOf(e.getMessage()));
         }

@@ -25,7 +25,7 @@ final class TransferProgress {
         this.startNanos = console.clock().nanos();
         this.activity = activity;
         this.totalBytes = totalBytes;
-        console.waits(this::currentLine);
+        console.showActivity(this::currentLine);
     }
 
     void addBytes(long bytes) {

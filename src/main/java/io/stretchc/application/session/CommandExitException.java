@@ -22,10 +22,11 @@ public final class CommandExitException extends RuntimeException {
     public static CommandExitException cannotWrite(@Nullable Object file, Exception reason) {
         String name = Messages.quote(String.valueOf(file));
         return reason instanceof FileAlreadyExistsException
-                ? new CommandExitException(ExitCode.REFUSED, name + " exists already; name another file.")
+                ? new CommandExitException(ExitCode.REFUSED, name + " already exists\n\nChoose another file name.")
                 : new CommandExitException(
                         ExitCode.INVALID,
-                        name + " cannot be written; check the directory, its permissions and the free space.");
+                        "cannot write " + name
+                                + "\n\nCheck that the directory exists, is writable and has free space.");
     }
 
     public ExitCode exit() {

@@ -73,12 +73,12 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     /** Finds the credentials for the system account, and for as many other accounts as possible. */
     public ClusterConnectionSettings findCredentials(Console console, @Nullable ResolvedTopology topology)
             throws CredentialsException {
-        console.waits("the answers of the servers");
+        console.showActivity("Connecting");
         ClusterConnectionSettings credentials =
                 new CredentialsSearch(this, console.environment(), topology).find(findLocalCluster(console, topology));
-        // Login.toString() shows the addresses and the kind of credentials, but no secret.
+        // ConnectionSettings.toString() shows the addresses and the kind of credentials, but no secret.
         LOG.debug("System account: {}, from {}", credentials.system(), credentials.origin());
-        credentials.accounts().forEach((account, login) -> LOG.debug("Account {}: {}", account, login));
+        credentials.accounts().forEach((account, settings) -> LOG.debug("Account {}: {}", account, settings));
         credentials
                 .missingCredentialHints()
                 .keySet()

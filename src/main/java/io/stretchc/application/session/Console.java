@@ -112,7 +112,7 @@ public record Console(
             clock.pause(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandExitException(ExitCode.STOPPED, "interrupted.");
+            throw new CommandExitException(ExitCode.STOPPED, "interrupted");
         }
     }
 
@@ -137,6 +137,15 @@ public record Console(
      * @param activity a capitalized phrase without punctuation, such as "Connecting"
      */
     public void showActivity(String activity) {
+        showActivity(() -> activity);
+    }
+
+    /**
+     * Sets what the command is doing, with a text that changes.
+     *
+     * @param activity may be called on any thread
+     */
+    public void showActivity(Supplier<String> activity) {
         waitIndicator.showActivity(activity);
     }
 

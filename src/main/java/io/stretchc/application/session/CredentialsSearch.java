@@ -71,10 +71,10 @@ record CredentialsSearch(
         var remedies = new TreeMap<String, String>();
         TopologyCredentials users =
                 topology == null ? null : new TopologyCredentials(topology.backbone(), environment, remedies);
-        Optional<ConnectionSettings> topologyLogin = users == null ? Optional.empty() : findTopologyCredentials(users);
-        ClusterConnectionSettings base = chooseBase(topologyLogin);
+        Optional<ConnectionSettings> topologyUser = users == null ? Optional.empty() : findTopologyCredentials(users);
+        ClusterConnectionSettings base = chooseBase(topologyUser);
         ConnectionSettings system = applyOverrides(base.system());
-        if (topologyLogin.isEmpty() && !isExplicit() && system.credentials() instanceof Credentials.None) {
+        if (topologyUser.isEmpty() && !isExplicit() && system.credentials() instanceof Credentials.None) {
             throw noCredentials(remedies);
         }
         var accounts = new TreeMap<String, ConnectionSettings>();
@@ -90,11 +90,10 @@ record CredentialsSearch(
         String remedy = topology == null
                 ? null
                 : remedies.get(topology.backbone().access().systemAccountName().orElse(""));
-        return new CredentialsException(
-                "There is no login to the cluster: no lab of this topology is running, and no context of the nats"
-                        + " CLI is selected. "
-                        + (remedy == null ? "" : "For the topology's own users, " + remedy + ". ")
-                        + "You can also give --lab, --context, or --server with --user, --creds or --nkey.");
+        return new CredentialsException("no credentials for the system account\n\n"
+                + "No nats CLI context is selected, and no lab is running this topology.\n"
+                + (remedy == null ? "" : "To connect as a user of the topology, " + remedy + ".\n")
+                + "To use other credentials, pass --context or --lab, or --server with --user, --creds or --nkey.");
     }
 
     private Map<String, ConnectionSettings> loadAccountContexts() throws CredentialsException {
@@ -121,22 +120,22 @@ record CredentialsSearch(
         return settings;
     }
 
-    private ClusterConnectionSettings chooseBase(Optional<ConnectionSettings> topologyLogin)
+    private ClusterConnectionSettings chooseBase(Optional<ConnectionSettings> topologyUser)
             throws CredentialsException {
         var contexts = new ContextStore(environment);
         String context = value(ConnectionOption.CONTEXT);
-        if (context == null && topologyLogin.isPresent()) {
-            return systemOnly(topologyLogin.get(), "the topology's system user");
+        if (context == null && topologyUser.isPresent()) {
+            return systemOnly(topologyUser.get(), "the topology's system user");
         }
         if (context == null && (topology == null || !isExplicit())) {
             context = contexts.selected().orElse(null);
         }
         if (context != null) {
-            return systemOnly(contexts.load(context, readPassword()), "the context " + Messages.quote(context));
+            return systemOnly(contexts.load(context, readPassword()), "context " + Messages.quote(context));
         }
         List<String> urls =
                 topology == null ? List.of(DEFAULT_URL) : topology.backbone().clientUrls();
-        return systemOnly(new ConnectionSettings(urls, (String) null, null), "the options or the environment");
+        return systemOnly(new ConnectionSettings(urls, (String) null, null), "the command line or the environment");
     }
 
     private static ClusterConnectionSettings systemOnly(ConnectionSettings system, String origin) {
@@ -193,8 +192,8 @@ record CredentialsSearch(
             return value(ConnectionOption.PASSWORD);
         }
         if (variable(variableName).isEmpty()) {
-            throw new CredentialsException("The environment variable " + Messages.quote(variableName)
-                    + ", which --password-env names, is not set.");
+            throw new CredentialsException(
+                    "environment variable " + Messages.quote(variableName) + " (from --password-env) is not set");
         }
         return variable(variableName);
     }

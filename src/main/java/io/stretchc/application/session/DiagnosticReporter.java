@@ -73,9 +73,8 @@ public record DiagnosticReporter(boolean strict, Path outputDirectory) {
             return Optional.empty();
         }
         return Optional.of(
-                "`--strict` does not fail on " + String.join(", ", newer) + " yet: the release of stretchc that wrote "
-                        + outputDirectory + " did not have " + (newer.size() == 1 ? "this warning" : "these warnings")
-                        + ". It does once `stretchc compile` has written that directory again.");
+                "`--strict` does not enforce " + String.join(", ", newer) + " yet, because " + outputDirectory
+                        + " was compiled by an older stretchc. New checks are enforced after the next `stretchc compile`.");
     }
 
     /** Returns whether a file has a warning that fails a strict check. */

@@ -31,7 +31,7 @@ public final class GitFile {
     static byte[] read(String name, int limit) throws IOException {
         String object = name.substring(PREFIX.length());
         if (object.startsWith("-") || object.indexOf(':') < 1) {
-            throw new IOException("it is not of the form " + Messages.quote("git:REV:path"));
+            throw new IOException("expected the form " + Messages.quote("git:REV:path"));
         }
         return runGit(List.of("cat-file", "blob", object), limit);
     }
@@ -44,7 +44,7 @@ public final class GitFile {
                             Stream.concat(Stream.of("git"), arguments.stream()).toList())
                     .start();
         } catch (IOException e) {
-            throw new IOException("`git` cannot be started", e);
+            throw new IOException("cannot run `git`", e);
         }
         try (InputStream out = git.getInputStream();
                 InputStream err = git.getErrorStream()) {
@@ -57,11 +57,11 @@ public final class GitFile {
             String errors = new String(err.readNBytes(1000), StandardCharsets.UTF_8);
             if (git.waitFor() != 0) {
                 String firstLine = errors.lines().findFirst().orElse("git failed");
-                throw new IOException("git says " + Messages.quote(firstLine.replaceFirst("^fatal: ", "")));
+                throw new IOException("git reports " + Messages.quote(firstLine.replaceFirst("^fatal: ", "")));
             }
             return bytes;
         } catch (InterruptedException e) {
-            throw Threads.restoreInterrupt(new IOException("it was interrupted", e));
+            throw Threads.restoreInterrupt(new IOException("interrupted", e));
         }
     }
 }

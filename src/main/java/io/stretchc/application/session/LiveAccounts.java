@@ -38,8 +38,8 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     }
 
     /**
-     * Returns the INFO greetings at the addresses of a login. Logins with the same addresses share them, so that an
-     * unreachable address costs its timeout only once.
+     * Returns the INFO greetings at the addresses of these settings. Accounts with the same addresses share them, so
+     * that an unreachable address costs its timeout only once.
      */
     public synchronized Greetings greetings(ConnectionSettings settings) {
         return greetingsByUrls.computeIfAbsent(settings.urls(), Greetings::collect);
@@ -75,11 +75,11 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     /** Describes that the credentials of an account are missing, and how to provide them. */
     public String describeMissingCredentials(String account) {
         return Messages.format(
-                "There is no login to the account `%s`: %s, or give `--account-context %s=NAME`.",
+                "No credentials for account `%s`: %s, or pass `--account-context %s=NAME`.",
                 account,
                 credentials
                         .missingCredentialHints()
-                        .getOrDefault(account, "name a context at one of its users in the topology"),
+                        .getOrDefault(account, "add a `context` to one of its users in the topology"),
                 Messages.sanitize(account));
     }
 

@@ -15,6 +15,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -57,7 +58,7 @@ public final class LiveCluster implements AutoCloseable {
             try {
                 live.accounts.put(account, connections.query(account));
             } catch (QueryFault e) {
-                live.failedAccounts.put(account, Gap.ofAccount(account, e.getMessage()));
+                live.failedAccounts.put(account, Gap.ofAccount(account, Messages.toOneLine(e.getMessage())));
             }
         }
         return live;
@@ -91,7 +92,7 @@ public final class LiveCluster implements AutoCloseable {
                 .map(account -> Gap.ofAccount(
                         account,
                         connections.describeMissingCredentials(account)
-                                + " What no answering server holds in it cannot be seen."))
+                                + " Until then, its streams with no replica on a reachable server cannot be detected."))
                 .orElse(gap);
     }
 

@@ -36,8 +36,7 @@ public final class LiveSource implements AutoCloseable {
         Survey survey = survey();
         Optional<SplitBrain> split = survey.splitBrain();
         if (split.isPresent()) {
-            console.say("refused: " + split.get().refusal());
-            throw new CommandExitException(ExitCode.REFUSED, null);
+            throw new CommandExitException(ExitCode.REFUSED, split.get().refusal());
         }
         survey.describeUnqueried().ifPresent(console::say);
         return survey.snapshot();
@@ -45,7 +44,7 @@ public final class LiveSource implements AutoCloseable {
 
     /** Observes every partition of the cluster that this machine reaches. */
     public Survey survey() throws QueryFault, CredentialsException {
-        console.waits("the answers of the servers");
+        console.showActivity("Querying the cluster");
         try {
             Session open = session;
             if (open != null) {
@@ -73,6 +72,7 @@ public final class LiveSource implements AutoCloseable {
         Greetings others = search.probeOthers(); // the wait for a dead site passes while the cluster is observed
         LiveCluster cluster = LiveCluster.connect(console.clock(), credentials);
         session = new Session(cluster, search);
+        console.showActivity("Querying the cluster");
         return search.completeSurvey(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, () -> others);
     }
 

@@ -63,8 +63,8 @@ public record LiveTopology(
         ServerVersion declaredInFile = loaded.declaredVersion;
         if (oldest.isPresent() && !oldest.get().equals(declaredInFile)) {
             if (declaredInFile != null) {
-                console.say("Servers of the lab run nats-server " + oldest.get() + ", but the topology declares "
-                        + declaredInFile + ". This command assumes " + oldest.get() + ".");
+                console.say("Note: assuming nats-server " + oldest.get()
+                        + ", which the lab runs. The topology declares " + declaredInFile + ".");
             }
             loaded = loadFor(oldest.get(), file, console);
         }
@@ -111,16 +111,16 @@ public record LiveTopology(
             return Optional.empty();
         }
         ServerVersion newest = running.get(running.size() - 1);
-        String upgrade = "stretchc plan --release ";
+        String upgrade = "stretchc plan --upgrade-to ";
         if (!Upgrades.isUpgrade(declaredVersion, newest)) {
-            return Optional.of("To upgrade the servers to the declared release: " + upgrade + declaredVersion + " "
+            return Optional.of("To upgrade the servers to the declared version, run: " + upgrade + declaredVersion + " "
                     + clusterArguments);
         }
         String rest =
-                running.size() == 1 ? "." : ", and complete the upgrade: " + upgrade + newest + " " + clusterArguments;
+                running.size() == 1 ? "." : ", then complete the upgrade: " + upgrade + newest + " " + clusterArguments;
         return Optional.of(Messages.format("""
-                Servers run nats-server %s, which is newer than the declared %s. Declare what runs,
-                `server_version: %s`%s""", newest, declaredVersion, newest, rest));
+                Servers run nats-server %s, but the topology declares the older %s. Set `server_version: %s` in the
+                topology%s""", newest, declaredVersion, newest, rest));
     }
 
     /**
@@ -129,10 +129,10 @@ public record LiveTopology(
      * @param clusterArguments the topology file and the connection options, for the suggested command
      */
     public Optional<String> findFailbackAdvice(ClusterSnapshot snapshot, String clusterArguments) {
-        List<ServerName> evacuated = snapshot.drainedServers(topology.backbone());
-        return evacuated.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
-                %s [was|were] evacuated, and so the cluster differs from the topology. Change nothing by hand for that.
-                When the maintenance is over, bring everything back: stretchc plan %s""", evacuated, clusterArguments));
+        List<ServerName> drained = snapshot.drainedServers(topology.backbone());
+        return drained.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                The cluster differs from the topology because %s [is|are] drained. Do not fix this manually.
+                After the maintenance, plan the failback: stretchc plan %s""", drained, clusterArguments));
     }
 
     /** Determines which servers of the topology are reachable. */

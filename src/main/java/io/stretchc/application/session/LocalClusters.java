@@ -11,7 +11,7 @@ public interface LocalClusters {
     LocalClusters NONE = new LocalClusters() {
         @Override
         public LocalCluster getByName(String name) throws CredentialsException {
-            throw new CredentialsException("There is no lab " + Messages.quote(name) + " on this machine.");
+            throw new CredentialsException("lab " + Messages.quote(name) + " not found on this machine");
         }
 
         @Override

@@ -73,15 +73,25 @@ public final class LostServerCheck {
         if (reachable.isEmpty() && hanging.isEmpty()) {
             return Optional.empty();
         }
-        String reachableNote = reachable.isEmpty() ? "" : " These answer: " + String.join(", ", reachable) + ".";
-        String hangingNote = hanging.isEmpty() ? "" : Messages.format("""
-                These accept connections, but send nothing, as suspended servers do:
-                %s.""", String.join(", ", hanging));
-        return Optional.of(Messages.format("""
-                The site %s was called lost, but its servers are not stopped.%s%s Clients that reach the site may still
-                write there, and these messages would be lost. If the site is to be given up, stop its servers first.
-                Otherwise restore the connection between the sites; nothing needs to be forced
-                then.""", sites, reachableNote, hangingNote.isEmpty() ? "" : " " + hangingNote));
+        return Optional.of(describeRefusal(sites, reachable, hanging));
+    }
+
+    private static String describeRefusal(SortedSet<SiteName> sites, List<String> reachable, List<String> hanging) {
+        var lines = new ArrayList<String>();
+        lines.add(Messages.format("cannot declare site %s lost: its servers are still running", sites));
+        lines.add("");
+        lines.add("A failover now could cause split-brain: clients may still write to these servers, and those"
+                + " messages would be lost.");
+        if (!reachable.isEmpty()) {
+            lines.add("Responding: " + String.join(", ", reachable));
+        }
+        if (!hanging.isEmpty()) {
+            lines.add("Accepting connections but not responding (possibly suspended): " + String.join(", ", hanging));
+        }
+        lines.add("");
+        lines.add("If the sites are only partitioned, restore the network; no failover is needed.");
+        lines.add("Otherwise fence these servers (stop them and keep them stopped), then run this command again.");
+        return String.join("\n", lines);
     }
 
     /** Returns the greetings at all known addresses, and at the further addresses that those greetings advertise. */

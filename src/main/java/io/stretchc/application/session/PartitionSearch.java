@@ -16,6 +16,7 @@ import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Greeting;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.TlsFiles;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +93,8 @@ final class PartitionSearch {
                     partitions.add(found);
                 }
             } catch (QueryFault e) {
-                server.ifPresent(s ->
-                        unqueried.add(new Survey.Unqueried(new ServerName(s.name()), String.valueOf(e.getMessage()))));
+                server.ifPresent(s -> unqueried.add(
+                        new Survey.Unqueried(new ServerName(s.name()), Messages.toOneLine(e.getMessage()))));
             }
         }
         return new Survey(topology, partitions, unqueried);
@@ -156,7 +157,7 @@ final class PartitionSearch {
         }
     }
 
-    /** Moves a login to one address. {@code --tls-name} applies only to the addresses that it was given with. */
+    /** Points the settings at one address. {@code --tls-name} applies only to the addresses that it was given with. */
     private ConnectionSettings settingsForUrl(String url, ConnectionSettings settings) {
         TlsFiles tls = settings.tls();
         return settings.withUrls(List.of(url))

@@ -60,7 +60,7 @@ public final class RequiredCredentials {
             return Optional.empty();
         }
         if (TopologyCredentials.acceptsAnonymous(cluster, account)) {
-            return Optional.of("none, it accepts clients without credentials");
+            return Optional.of("none needed (allows anonymous clients)");
         }
         return TopologyCredentials.candidates(account).stream()
                 .flatMap(user -> describeSource(user).stream())
@@ -70,10 +70,10 @@ public final class RequiredCredentials {
     private static Optional<String> describeSource(UserSpec user) {
         Optional<String> keyFile = Stream.ofNullable(user.context())
                 .flatMap(RequiredCredentials::keyFiles)
-                .map(file -> "the file " + Messages.quote(file))
+                .map(file -> "file " + Messages.quote(file))
                 .findFirst();
         return keyFile.or(() -> Optional.ofNullable(user.passwordVariable())
-                .map(variable -> "the variable " + Messages.quote(variable)));
+                .map(variable -> "environment variable " + Messages.quote(variable)));
     }
 
     private static Stream<String> keyFiles(ContextSpec context) {

@@ -45,7 +45,7 @@ public final class SnapshotFile {
 
     /** Reads a snapshot. An unusable file ends the command. */
     public static ClusterSnapshot read(String name, Console console) {
-        console.waits("the snapshot is read");
+        console.showActivity("Reading the snapshot");
         return readWithFingerprint(name, console).snapshot();
     }
 
@@ -57,12 +57,14 @@ public final class SnapshotFile {
                 return good;
             }
             throw new CommandExitException(
-                    ExitCode.INVALID, Messages.quote(name) + ": " + ((SnapshotCodec.Reading.Bad) reading).reason());
+                    ExitCode.INVALID,
+                    "cannot use snapshot " + Messages.quote(name) + "\n\n"
+                            + ((SnapshotCodec.Reading.Bad) reading).reason());
         } catch (IOException e) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot " + Messages.quote(name) + " cannot be read: " + e.getMessage()
-                            + ". Make one with `stretchc observe -o FILE`.");
+                    "cannot read snapshot " + Messages.quote(name) + ": " + e.getMessage()
+                            + "\n\nCreate a snapshot with `stretchc observe -o FILE`.");
         }
     }
 }

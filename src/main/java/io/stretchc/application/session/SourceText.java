@@ -34,10 +34,10 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
                     name,
                     e.reason(),
                     e.isMissing()
-                            ? "Check the name, or run `stretchc init` for a first topology."
-                            : "Name a topology file.");
+                            ? "Check the path, or create a topology with `stretchc init`."
+                            : "Pass the path of a topology file.");
         } catch (IOException e) {
-            return unreadable(name, "it cannot be read to its end", "Check the disk.");
+            return unreadable(name, "I/O error", "Check the disk.");
         }
     }
 
@@ -48,7 +48,7 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
             return unreadable(
                     name,
                     String.valueOf(e.getMessage()),
-                    "Name a revision, and the path from the top of the repository.");
+                    "Use git:REV:path, with an existing revision and a path relative to the repository root.");
         }
     }
 
@@ -70,7 +70,7 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
     }
 
     private static SourceText unreadable(String name, String reason, String remedy) {
-        String message = "The file " + Messages.quote(name) + " cannot be read: " + reason + ".";
+        String message = "Cannot read " + Messages.quote(name) + ": " + reason + ".";
         var diagnostic =
                 new Diagnostic(Code.FS101, Code.FS101.severity(), name, Span.START, message, remedy, List.of());
         return new SourceText(name, null, List.of(diagnostic));

@@ -43,7 +43,7 @@ record TopologyCredentials(ClusterModel cluster, Map<String, String> environment
         return system == null ? Optional.empty() : firstAvailable(system, usersWithoutContext(system));
     }
 
-    /** Finds the credentials of the other accounts. They use the addresses of the system login. */
+    /** Finds the credentials of the other accounts. They use the addresses of the system account. */
     SortedMap<String, ConnectionSettings> findAccountCredentials(ConnectionSettings system)
             throws CredentialsException {
         var settingsByAccount = new TreeMap<String, ConnectionSettings>();
@@ -127,7 +127,7 @@ record TopologyCredentials(ClusterModel cluster, Map<String, String> environment
     }
 
     /**
-     * Completes the TLS settings of an account's login from those of the system login. With {@code verify_and_map}, the
+     * Completes the TLS settings of an account from those of the system account. With {@code verify_and_map}, the
      * client certificate selects the user, so it is not shared.
      */
     private TlsFiles inherit(TlsFiles own, TlsFiles system) {
@@ -149,7 +149,7 @@ record TopologyCredentials(ClusterModel cluster, Map<String, String> environment
         String missing;
         if (file != null) {
             String path = file.startsWith("~/") ? environment.getOrDefault("HOME", "~") + file.substring(1) : file;
-            missing = new File(path).canRead() ? "" : "put the key into " + path;
+            missing = new File(path).canRead() ? "" : "provide the key file " + path;
         } else if (variable != null && (user.user() != null || user.isToken())) {
             boolean set = !environment.getOrDefault(variable, "").isEmpty();
             missing = set ? "" : "set " + variable + " to the password of user " + user.user();

@@ -56,8 +56,8 @@ public final class WaitIndicator {
         refresh();
     }
 
-    synchronized void showActivity(String activity) {
-        lineAfterSeconds = seconds -> activity + "... (" + seconds + " s)";
+    synchronized void showActivity(Supplier<String> activity) {
+        lineAfterSeconds = seconds -> activity.get() + "... (" + seconds + " s)";
         refresh();
     }
 

@@ -52,16 +52,16 @@ public final class BackupCodec {
         try {
             ObjectNode fields = MAPPER.parseObject(text);
             if (fields.path("format").intValue() != FORMAT) {
-                return new Reading.Bad("has a format that this version of stretchc does not know");
+                return new Reading.Bad("has a format that this version of stretchc does not support");
             }
             String fingerprint = fields.path(FINGERPRINT).asText();
             fields.remove(FINGERPRINT);
             if (!Sha256.prefixedHex(JsonText.toLine(fields)).equals(fingerprint)) {
-                return new Reading.Bad("was changed after it was written");
+                return new Reading.Bad("was modified after it was written");
             }
             return new Reading.Good(MAPPER.read(fields, BackupManifest.class));
         } catch (FormatException e) {
-            return new Reading.Bad("is not what `stretchc backup` writes");
+            return new Reading.Bad("is malformed");
         }
     }
 }

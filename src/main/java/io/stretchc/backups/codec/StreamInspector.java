@@ -143,7 +143,7 @@ public record StreamInspector(ClusterQuery account) {
         try {
             return JetStreamList.readNames(account, "STREAM.NAMES", "streams", REQUEST_TIMEOUT);
         } catch (ListingException e) {
-            throw QueryFault.lost("The streams of the account cannot be listed: " + e.getMessage() + ".");
+            throw QueryFault.lost("Cannot list the streams of the account: " + e.getMessage() + ".");
         }
     }
 

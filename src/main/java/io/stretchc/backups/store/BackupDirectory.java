@@ -32,12 +32,12 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
             Path root = Path.of(name);
             Files.createDirectories(root.resolve(PARTIAL), OwnerOnly.directory());
             FileChannel lock = OwnerOnly.tryLock(root.resolve(PARTIAL).resolve("lock"))
-                    .orElseThrow(() -> new BackupException("Another process is making a backup in "
-                            + Messages.quote(name) + " now. Wait until it has ended."));
+                    .orElseThrow(() -> new BackupException("another backup is running in " + Messages.quote(name)
+                            + "\n\nWait for it to finish, then run this command again."));
             return new BackupDirectory(root, lock);
         } catch (IOException | InvalidPathException e) {
-            throw new BackupException("The directory " + Messages.quote(name)
-                    + " cannot be created or written to; check its name and permissions.");
+            throw new BackupException(
+                    "cannot write to directory " + Messages.quote(name) + "\n\nCheck the path and its permissions.");
         }
     }
 
@@ -59,8 +59,9 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
                 AtomicFile.rename(previous, stored.directory());
             }
         } catch (IOException e) {
-            throw new BackupException("The backup in " + Messages.quote(stored.directory())
-                    + " was put aside by an interrupted run and cannot be moved back.");
+            throw new BackupException("cannot recover the previous backup " + Messages.quote(stored.directory())
+                    + "\n\nAn interrupted run moved it to " + Messages.quote(root.resolve(PARTIAL))
+                    + ". Check the permissions of both directories.");
         }
         try {
             return stored.manifest().filter(stored::isIntact);

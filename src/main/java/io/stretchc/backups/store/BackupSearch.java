@@ -46,10 +46,10 @@ public final class BackupSearch {
         try {
             root = Path.of(name);
         } catch (InvalidPathException e) {
-            throw new BackupException("The name " + Messages.quote(name) + " is not a valid path.");
+            throw new BackupException(Messages.quote(name) + " is not a valid path");
         }
         if (!Files.isDirectory(root)) {
-            throw new BackupException("There is no directory " + Messages.quote(name) + ".");
+            throw new BackupException("backup directory " + Messages.quote(name) + " not found");
         }
         try (Stream<Path> all = Files.find(
                 root, MAX_DEPTH, (path, attributes) -> attributes.isDirectory() && !isPartial(root.relativize(path)))) {
@@ -59,8 +59,7 @@ public final class BackupSearch {
                     .map(b -> identify(b, root))
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new BackupException(
-                    "The directory " + Messages.quote(name) + " cannot be read; check its permissions.");
+            throw new BackupException("cannot read directory " + Messages.quote(name) + "\n\nCheck its permissions.");
         }
     }
 
@@ -89,7 +88,7 @@ public final class BackupSearch {
         } catch (BackupException e) {
             return unreadable(backup, e.getMessage());
         } catch (IOException e) {
-            return unreadable(backup, "It cannot be read.");
+            return unreadable(backup, "Backup " + Messages.quote(backup.directory()) + " is not readable.");
         }
     }
 

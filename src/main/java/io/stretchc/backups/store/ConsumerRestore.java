@@ -37,7 +37,7 @@ public record ConsumerRestore(StoredBackup.Verified backup) {
         List<String> recreated = consumers().stream().map(Consumer::name).toList();
         if (!recreated.isEmpty()) {
             remarks.add(Messages.format("""
-                    Recreated from the manifest: %s. [It resumes after its|They resume after their] acknowledgement
+                    Consumers recreated from the manifest: %s. [It resumes after its|They resume after their] ack
                     floor, so some messages may be redelivered.""", recreated));
         }
 
@@ -46,8 +46,8 @@ public record ConsumerRestore(StoredBackup.Verified backup) {
                 && !backup.contents().consumers().isEmpty()) {
             remarks.add(Messages.format(
                     """
-                    WARNING: with %s retention, nats-server may have removed messages that only these consumers needed,
-                    before they existed again. The backup has %s [message|messages].""", backup.file().retention(), backup.file().counts().messages()));
+                    WARNING: messages may be missing. With %s retention, nats-server may have removed messages for these
+                    consumers before they were recreated. The backup has %s [message|messages].""", backup.file().retention(), backup.file().counts().messages()));
         }
         List<String> unreachable =
                 backup.manifest().map(BackupManifest::unreachableConsumers).orElse(List.of());
@@ -56,12 +56,13 @@ public record ConsumerRestore(StoredBackup.Verified backup) {
                 unreachable.stream().filter(name -> !recreated.contains(name)).toList();
         if (!outdated.isEmpty()) {
             remarks.add(Messages.format("""
-                    %s had no leader during the backup, so [its position is|their positions are] older, or
-                    reset.""", outdated));
+                    Consumers with an outdated or reset position: %s. [It|They] had no leader during the
+                    backup.""", outdated));
         }
         if (!absent.isEmpty()) {
             remarks.add(Messages.format("""
-                    NOT RESTORED: %s had no leader during the backup. Create [it|them] again.""", absent));
+                    Consumers NOT RESTORED: %s. [It|They] had no leader during the backup. Recreate [it|them]
+                    manually.""", absent));
         }
         return remarks;
     }

@@ -56,7 +56,7 @@ final class IncomingArchive implements Transfer.Sink, AutoCloseable {
     /** The file on disk differs from the bytes that arrived. */
     static final class ReadBackException extends IOException {
         ReadBackException() {
-            super("the file does not hold the bytes that were written to it");
+            super("the file on disk differs from the received data");
         }
     }
 

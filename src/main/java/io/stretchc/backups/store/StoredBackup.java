@@ -70,8 +70,7 @@ public record StoredBackup(Path directory) {
             return contents.format().isRestorableBy(version)
                     ? Optional.empty()
                     : Optional.of(Messages.format("""
-                    The backup in `%s` was made by nats-server 2.15 or later, and nats-server %s cannot read that
-                    format.""", directory, version));
+                    Backup `%s` needs nats-server 2.15 or later, but the cluster runs %s.""", directory, version));
         }
 
         /**
@@ -127,19 +126,18 @@ public record StoredBackup(Path directory) {
         }
         throw unusable(
                 BackupDefect.DAMAGED_MANIFEST,
-                "Its manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).reason() + ".");
+                "the manifest " + MANIFEST + " " + ((BackupCodec.Reading.Bad) reading).reason());
     }
 
     /** Reads only {@code backup.json}. */
     public BackupFile file() throws BackupException {
         Path path = directory.resolve(BACKUP_JSON);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw unusable(BackupDefect.NO_BACKUP_JSON, "It lacks the file " + BACKUP_JSON + ".");
+            throw unusable(BackupDefect.NO_BACKUP_JSON, BACKUP_JSON + " is missing");
         }
         return BackupFile.read(readText(path))
                 .orElseThrow(() -> unusable(
-                        BackupDefect.MALFORMED_BACKUP_JSON,
-                        "Its file " + BACKUP_JSON + " is not in the format of the nats CLI."));
+                        BackupDefect.MALFORMED_BACKUP_JSON, BACKUP_JSON + " is not in the format of the nats CLI"));
     }
 
     /** Returns whether all files have the size and the checksum in the manifest. The archive is not decompressed. */
@@ -162,13 +160,10 @@ public record StoredBackup(Path directory) {
         List<Path> archives = findArchives();
         if (archives.isEmpty()) {
             throw unusable(
-                    BackupDefect.NO_ARCHIVE,
-                    "It has no archive, neither " + ArchiveFormat.TAR.fileName() + " nor "
-                            + ArchiveFormat.MESSAGES.fileName() + ".");
+                    BackupDefect.NO_ARCHIVE, "the archive (" + String.join(" or ", ARCHIVE_NAMES) + ") is missing");
         }
         if (archives.size() > 1) {
-            throw unusable(
-                    BackupDefect.TWO_ARCHIVES, "It has two archives, so one of them must belong to another backup.");
+            throw unusable(BackupDefect.TWO_ARCHIVES, "it contains two archives, so one is from another backup");
         }
         Path archive = archives.get(0);
         try {
@@ -178,7 +173,7 @@ public record StoredBackup(Path directory) {
             }
             return readArchive(archive, file, manifest);
         } catch (IOException e) {
-            throw unusable(BackupDefect.UNREADABLE, "It cannot be read. Check its permissions and the disk.");
+            throw unusable(BackupDefect.UNREADABLE, "it is not readable; check its permissions and the disk");
         }
     }
 
@@ -193,8 +188,7 @@ public record StoredBackup(Path directory) {
             try {
                 contents = StreamArchive.check(in);
             } catch (DamagedArchiveException e) {
-                damage = unusable(
-                        BackupDefect.DAMAGED_ARCHIVE, "Its archive " + fileName(archive) + " " + e.getMessage() + ".");
+                damage = unusable(BackupDefect.DAMAGED_ARCHIVE, fileName(archive) + " " + e.getMessage());
             }
             in.transferTo(OutputStream.nullOutputStream());
             String hash = Sha256.hex(digest);
@@ -224,30 +218,27 @@ public record StoredBackup(Path directory) {
             throws BackupException, IOException {
         for (FileChecksum checksum : manifest.files()) {
             if (!checksum.name().equals(BACKUP_JSON) && !ARCHIVE_NAMES.contains(checksum.name())) {
-                throw unusable(
-                        BackupDefect.FOREIGN_MANIFEST, "Its manifest names a file that does not belong to a backup.");
+                throw unusable(BackupDefect.FOREIGN_MANIFEST, "the manifest lists a file that is not part of a backup");
             }
             Path path = directory.resolve(checksum.name());
             long size = Files.isRegularFile(path) ? Files.size(path) : 0;
             if (size != checksum.bytes()) {
                 throw unusable(
                         BackupDefect.WRONG_SIZE,
-                        "Its file " + checksum.name() + " has " + size + " bytes instead of " + checksum.bytes()
-                                + ": it is cut off, or was replaced.");
+                        checksum.name() + " was truncated or replaced (" + size + " bytes, expected " + checksum.bytes()
+                                + ")");
             }
             if (isHashed.test(checksum.name()) && !FileHash.of(path).equals(checksum.sha256())) {
                 throw checksumMismatch(checksum.name());
             }
         }
         if (manifest.files().size() != 2 || !manifest.stream().equals(file.stream())) {
-            throw unusable(BackupDefect.FOREIGN_MANIFEST, "Its manifest belongs to another backup.");
+            throw unusable(BackupDefect.FOREIGN_MANIFEST, "the manifest belongs to another backup");
         }
     }
 
     private BackupException checksumMismatch(String name) {
-        return unusable(
-                BackupDefect.WRONG_CHECKSUM,
-                "Its file " + name + " was changed after it was written: its SHA-256 differs.");
+        return unusable(BackupDefect.WRONG_CHECKSUM, name + " was modified or is corrupt (SHA-256 mismatch)");
     }
 
     /**
@@ -262,8 +253,8 @@ public record StoredBackup(Path directory) {
                 && contents.lastSequence() < file.counts().lastSequence()) {
             throw unusable(
                     BackupDefect.MESSAGES_MISSING,
-                    "Its archive holds " + contents.messages() + " messages, but " + BACKUP_JSON + " says "
-                            + file.counts().messages() + ".");
+                    "the archive has " + contents.messages() + " messages, but " + BACKUP_JSON + " lists "
+                            + file.counts().messages());
         }
         return contents;
     }
@@ -284,13 +275,12 @@ public record StoredBackup(Path directory) {
             InputFile.checkRegularFile(path);
             return new String(InputFile.read(path, MAX_TEXT_BYTES), StandardCharsets.UTF_8);
         } catch (InputFile.UnreadableException e) {
-            throw unusable(
-                    BackupDefect.UNREADABLE, "Its file " + path.getFileName() + " cannot be read: " + e.reason() + ".");
+            throw unusable(BackupDefect.UNREADABLE, "cannot read " + path.getFileName() + " (" + e.reason() + ")");
         }
     }
 
     private BackupException unusable(BackupDefect defect, String explanation) {
         return new BackupException(
-                defect, "The backup in " + Messages.quote(directory) + " cannot be used. " + explanation);
+                defect, "Backup " + Messages.quote(directory) + " is unusable: " + explanation + ".");
     }
 }

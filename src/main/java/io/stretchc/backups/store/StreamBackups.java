@@ -13,6 +13,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -86,7 +87,8 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
                 lastFailure = "the archive " + e.getMessage();
                 logFailure(target, failedAttempts, lastFailure);
             } catch (IOException e) {
-                throw new BackupException("The disk is full or cannot be written to.");
+                throw new BackupException("cannot write the backup to " + Messages.quote(directory.root())
+                        + "\n\nCheck that the disk is writable and has free space.");
             }
         }
         return new Outcome.Failed(lastFailure);
@@ -127,7 +129,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
             archive = incoming.finish();
         }
         BackupFile file = BackupFile.read(response)
-                .orElseThrow(() -> TransferException.permanent("the server gave an unknown answer"));
+                .orElseThrow(() -> TransferException.permanent("unexpected response from the server"));
         ArchiveContents contents = archive.contents();
         Files.move(
                 staging.resolve(INCOMING_FILE),

@@ -25,11 +25,11 @@ public record ProcessResult(Ending ending, int exitCode, String out, String err)
     /** Describes a failure, as a clause for use in a message. */
     public String failureReason() {
         return switch (ending) {
-            case NOT_STARTED -> "it cannot be started: " + Messages.sanitizeSentence(err);
-            case TIMED_OUT -> "it did not end within the time limit";
+            case NOT_STARTED -> "failed to start: " + Messages.sanitizeSentence(err);
+            case TIMED_OUT -> "timed out";
             case EXITED -> {
                 String line = errorLine();
-                yield line.isEmpty() ? "it ended with exit status " + exitCode : Messages.sanitizeSentence(line);
+                yield line.isEmpty() ? "exited with code " + exitCode : Messages.sanitizeSentence(line);
             }
         };
     }

@@ -37,7 +37,7 @@ public final class InputFile {
 
     private static final class MissingFileException extends UnreadableException {
         MissingFileException() {
-            super("there is no such file");
+            super("no such file");
         }
     }
 
@@ -69,7 +69,7 @@ public final class InputFile {
         } catch (UnreadableException e) {
             throw e;
         } catch (IOException e) {
-            throw new UnreadableException("it cannot be read to its end; check the disk");
+            throw new UnreadableException("I/O error; check the disk");
         }
     }
 
@@ -77,7 +77,7 @@ public final class InputFile {
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw new UnreadableException("the name is not a path");
+            throw new UnreadableException("invalid path");
         }
     }
 
@@ -110,7 +110,7 @@ public final class InputFile {
      */
     public static void checkRegularFile(Path file) throws UnreadableException {
         if (Files.isSymbolicLink(file)) {
-            throw new UnreadableException("it is a link");
+            throw new UnreadableException("it is a symbolic link");
         }
         check(file);
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {

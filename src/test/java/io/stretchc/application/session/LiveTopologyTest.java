@@ -25,9 +25,9 @@ class LiveTopologyTest {
         world.server("us_1").version = "2.12.15";
         String mixed = advice("2.10.27", world).orElseThrow();
 
-        assertThat(older).endsWith("stretchc plan --release 2.12.15 t.yaml").doesNotContain("server_version");
-        assertThat(newer).contains("`server_version: 2.10.27`").doesNotContain("--release");
-        assertThat(mixed).contains("`server_version: 2.12.15`").endsWith("stretchc plan --release 2.12.15 t.yaml");
+        assertThat(older).endsWith("stretchc plan --upgrade-to 2.12.15 t.yaml").doesNotContain("server_version");
+        assertThat(newer).contains("`server_version: 2.10.27`").doesNotContain("--upgrade-to");
+        assertThat(mixed).contains("`server_version: 2.12.15`").endsWith("stretchc plan --upgrade-to 2.12.15 t.yaml");
         List.of(older, newer, mixed).forEach(wording::expect);
     }
 

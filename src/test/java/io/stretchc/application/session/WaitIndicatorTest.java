@@ -124,4 +124,18 @@ class WaitIndicatorTest {
 
         assertThat(shown.toString()).isEqualTo("Then type `done`: ");
     }
+
+    @Test
+    void everyLineOfTheIndicatorInAPipeIsRecognizedAsProgress() {
+        Console console = console(Terminal.NONE);
+
+        console.showActivity("Comparing");
+        advanceSeconds(console, 5);
+        console.waits("servers");
+        advanceSeconds(console, 5);
+
+        assertThat(shown.toString().lines()).hasSize(2).allMatch(WaitIndicator::isProgressLine);
+        assertThat(WaitIndicator.isProgressLine("Error: refused")).isFalse();
+        shown.toString().lines().forEach(wording::expect);
+    }
 }
