@@ -21,7 +21,7 @@ newest_jdk=$(for jdk in "${JAVA_HOME:-}" /usr/lib/jvm/*; do
   if [ -x "$jdk/bin/jlink" ]; then echo "$("$jdk/bin/jlink" --version) $jdk"; fi
 done | sort -V | tail -1 | cut -d' ' -f2-)
 
-echo "Runtime of $newest_jdk"
+echo "Building the Java runtime from $newest_jdk"
 # Jinjava needs java.beans, which is part of java.desktop. The native libraries of that module are left out.
 "$newest_jdk/bin/jlink" --add-modules java.net.http,java.sql,jdk.crypto.ec,java.desktop \
   --exclude-files 'regex:/java\.desktop/.*' \
@@ -42,7 +42,7 @@ man_sections() {
   echo .nf
   echo "$help" | sed -e 's/\\/\\e/g' -e "s/^[.']/\\\\\&&/" -e 's/-/\\-/g'
   echo .fi
-  for subcommand in $(echo "$help" | sed -n '/^Commands:/,/^[^ C]/s/^  \([a-z][a-z-]*\) .*/\1/p'); do
+  for subcommand in $(echo "$help" | sed -n '/^Example/q; s/^  \([a-z][a-z-]*\)  .*/\1/p'); do
     man_sections "$@" "$subcommand"
   done
 }

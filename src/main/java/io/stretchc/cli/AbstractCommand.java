@@ -42,7 +42,7 @@ abstract class AbstractCommand implements Callable<Integer> {
             DebugLogging.enable();
         }
         Console console = root.console();
-        console.waits("`" + spec.qualifiedName() + "` is at work");
+        console.showActivity(CommandCatalog.activityOf(spec));
         return runAndReportErrors(console).number();
     }
 

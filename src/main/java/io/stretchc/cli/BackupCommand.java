@@ -23,13 +23,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Back up streams of a live cluster with their consumers, in the format of the nats CLI,"
-                    + " with checksums.",
-            "DIR gets a directory for each account, with one for each stream, which `nats stream"
-                    + " restore` and `stretchc restore-stream` can read. A backup is complete or does not exist."
-                    + " The same command again continues where it stopped, and skips streams that did not change."
-                    + " Streams and consumers without a leader are listed, and the command then exits with code 3."
-                    + " Finds credentials like `observe`."
+            "Back up streams and their consumers, in the format of the nats CLI, with checksums.",
+            "Each backup goes to DIR/ACCOUNT/STREAM, and can be restored with `stretchc restore-stream` or"
+                    + " `nats stream restore`. A failed run leaves no partial backup: run it again to resume."
+                    + " Unchanged streams are skipped.",
+            "Exits with code 3 if a stream or consumer could not be backed up, for example because it has no leader."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -43,25 +41,25 @@ final class BackupCommand extends AbstractCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "TOPOLOGY",
-            description = "Topology file, which names contexts to log in with.")
+            description = "Topology file, used to find servers and credentials.")
     private @Nullable String topologyFile;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory of the backups.")
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory to write the backups to.")
     private String backupDirectory;
 
-    @Option(names = "--account", paramLabel = "ACCOUNT", description = "Only streams of this account; may be repeated.")
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "Back up only this account; repeatable.")
     private List<String> accounts = List.of();
 
-    @Option(names = "--stream", paramLabel = "STREAM", description = "Only streams with this name; may be repeated.")
+    @Option(names = "--stream", paramLabel = "STREAM", description = "Back up only streams with this name; repeatable.")
     private List<String> streams = List.of();
 
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "How many streams at the same time, 1 to 16 (default: 2).")
+            description = "Number of streams to transfer in parallel, 1 to 16 (default: 2).")
     private int parallelism = 2;
 
-    @Option(names = "--chunk", paramLabel = "KB", description = "Kilobytes per message, 1 to 1024 (default: 128).")
+    @Option(names = "--chunk", paramLabel = "KB", description = "Chunk size in kilobytes, 1 to 1024 (default: 128).")
     private int chunkKilobytes = 128;
 
     @Option(
@@ -70,7 +68,7 @@ final class BackupCommand extends AbstractCommand {
             description = "Megabytes in flight per stream, 1 to 32 (default: 8).")
     private int windowMegabytes = 8;
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "text (default) or json.")
+    @Option(names = "--format", paramLabel = "FORMAT", description = "Output format: text (default) or json.")
     private ViewFormat format = ViewFormat.text;
 
     @Mixin
@@ -82,8 +80,8 @@ final class BackupCommand extends AbstractCommand {
         OptionChecks.requireInRange("--chunk", chunkKilobytes, 1, 1024);
         OptionChecks.requireInRange("--window", windowMegabytes, 1, 32);
         if (parallelism * windowMegabytes > MAX_MEGABYTES_IN_FLIGHT) {
-            throw new UsageException("`--parallel` times `--window` must be " + MAX_MEGABYTES_IN_FLIGHT
-                    + " at most: that many megabytes are held in memory.");
+            throw new UsageException("`--parallel` times `--window` must not exceed " + MAX_MEGABYTES_IN_FLIGHT
+                    + "\n\nTheir product is the number of megabytes buffered in memory.");
         }
         ResolvedTopology topology = readOptionalTopology(console, topologyFile);
         ClusterConnectionSettings credentials = connectionOptions.connection().findCredentials(console, topology);

@@ -22,7 +22,7 @@ final class ClusterSourceOptions {
     @Option(
             names = "--snapshot",
             paramLabel = "FILE",
-            description = "Use a snapshot of `observe` instead of a live cluster.")
+            description = "Read a snapshot from `stretchc observe` instead of the live cluster.")
     private @Nullable String snapshotFile;
 
     @Mixin

@@ -31,7 +31,7 @@ final class CommandExecutor implements IExecutionStrategy {
                 CommandSpec subcommand = parent.subcommand().commandSpec();
                 throw new ParameterException(
                         subcommand.commandLine(),
-                        "Put `" + option.longestName() + "` behind `" + subcommand.name() + "`.");
+                        "option `" + option.longestName() + "` must come after `" + subcommand.name() + "`");
             }
         }
     }

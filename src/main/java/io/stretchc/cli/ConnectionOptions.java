@@ -16,35 +16,38 @@ final class ConnectionOptions {
     @Option(
             names = {"-s", "--server"},
             paramLabel = "URLS",
-            description = "Server addresses, joined by commas ($NATS_URL).")
+            description = "Server URLs, separated by commas ($NATS_URL).")
     private @Nullable String server;
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "A context of the nats CLI for the system account, or its file ($NATS_CONTEXT).")
+            description = "nats CLI context for the system account: a name or a file ($NATS_CONTEXT).")
     private @Nullable String context;
 
-    @Option(names = "--user", paramLabel = "USER", description = "User, or token ($NATS_USER).")
+    @Option(names = "--user", paramLabel = "USER", description = "User name or token ($NATS_USER).")
     private @Nullable String user;
 
     @Option(
             names = "--password",
             paramLabel = "PASSWORD",
-            description = "Password ($NATS_PASSWORD). Other users of this machine can see command lines;"
-                    + " --password-env and --password-file are safe.")
+            description = "Password ($NATS_PASSWORD). Visible in the process list; prefer --password-env or"
+                    + " --password-file.")
     private @Nullable String password;
 
-    @Option(names = "--password-env", paramLabel = "VAR", description = "Environment variable that holds the password.")
+    @Option(
+            names = "--password-env",
+            paramLabel = "VAR",
+            description = "Read the password from this environment variable.")
     private @Nullable String passwordVariable;
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "File that holds the password.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "Read the password from this file.")
     private @Nullable String passwordFile;
 
     @Option(names = "--creds", paramLabel = "FILE", description = "Credentials file ($NATS_CREDS).")
     private @Nullable String credsFile;
 
-    @Option(names = "--nkey", paramLabel = "FILE", description = "File with the seed of an nkey ($NATS_NKEY).")
+    @Option(names = "--nkey", paramLabel = "FILE", description = "Nkey seed file ($NATS_NKEY).")
     private @Nullable String nkeyFile;
 
     @Option(names = "--tlscert", paramLabel = "FILE", description = "Client certificate, PEM ($NATS_CERT).")
@@ -56,30 +59,27 @@ final class ConnectionOptions {
             description = "Private key of the client certificate, PEM ($NATS_KEY).")
     private @Nullable String tlsKeyFile;
 
-    @Option(names = "--tlsca", paramLabel = "FILE", description = "Certificate authorities to trust, PEM ($NATS_CA).")
+    @Option(names = "--tlsca", paramLabel = "FILE", description = "CA certificates to trust, PEM ($NATS_CA).")
     private @Nullable String tlsCaFile;
 
     @Option(
             names = "--tls-name",
             paramLabel = "NAME",
-            description = "The name for which the servers' certificates are, if it is not in the server addresses,"
-                    + " as behind a forwarded port.")
+            description = "Host name to expect in server certificates, if it differs from the URL (for example with"
+                    + " port forwarding).")
     private @Nullable String tlsName;
 
-    @Option(
-            names = "--lab",
-            paramLabel = "NAME",
-            description = "Connect to this lab, even if another one runs the topology.")
+    @Option(names = "--lab", paramLabel = "NAME", description = "Connect to the lab with this name.")
     private @Nullable String lab;
 
-    @Option(names = "--tlsfirst", description = "Do the TLS handshake first, before the server's INFO.")
+    @Option(names = "--tlsfirst", description = "Perform the TLS handshake before the server's INFO.")
     private boolean tlsFirst;
 
     @Option(
             names = "--account-context",
             paramLabel = "ACCOUNT=NAME",
-            description = "A context for an account; may be repeated. Without a login to an account, its streams"
-                    + " without copies stay unseen.")
+            description = "nats CLI context for another account; repeatable. Needed to change or back up its streams,"
+                    + " and to detect streams that lost all replicas.")
     private Map<String, String> accountContexts = new LinkedHashMap<>();
 
     Connection connection() {
@@ -121,8 +121,8 @@ final class ConnectionOptions {
             return fromEnvironment;
         }
         return findLabTopologyFile(console)
-                .orElseThrow(
-                        () -> new UsageException("A topology is missing: name its file, or set STRETCHC_TOPOLOGY."));
+                .orElseThrow(() ->
+                        new UsageException("no topology given\n\nPass a topology file, or set STRETCHC_TOPOLOGY."));
     }
 
     /** Finds the topology file of the lab that {@code --lab} names, or of the only running lab. */

@@ -18,6 +18,6 @@ final class DurationConverter implements ITypeConverter<Duration> {
                 .filter(age -> !age.isZero() && age.nanoseconds().compareTo(MAX_NANOS) <= 0)
                 .map(age -> Duration.ofNanos(age.nanoseconds().longValue()))
                 .orElseThrow(() -> new TypeConversionException(
-                        Messages.quote(value) + " is not a duration such as 30s or 5m, at most 7d"));
+                        Messages.quote(value) + " is not a valid duration (for example 30s or 5m, at most 7d)"));
     }
 }

@@ -11,7 +11,7 @@ final class IntegerConverter implements ITypeConverter<Integer> {
         try {
             return Integer.valueOf(value);
         } catch (NumberFormatException e) {
-            throw new TypeConversionException(Messages.quote(value) + " is not a whole number");
+            throw new TypeConversionException(Messages.quote(value) + " is not an integer");
         }
     }
 }

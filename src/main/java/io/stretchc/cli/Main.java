@@ -45,7 +45,7 @@ public final class Main {
 
         int exitCode = run(console.startWaitIndicator(), args);
         if (standardOutput.hasFailed()) {
-            err.println("stretchc: standard output could not be written; the results above are not complete.");
+            console.printError("cannot write to standard output; the output is incomplete");
             exitCode = ExitCode.UNREACHABLE.number();
         }
         // System.exit would block after Ctrl-C, while the shutdown hook of `lab load` waits for this thread.
@@ -67,7 +67,7 @@ public final class Main {
         boolean allowsColour =
                 givenConsole.environment().getOrDefault("NO_COLOR", "").isEmpty();
         Console console = allowsColour ? givenConsole : givenConsole.withoutColour();
-        var bugReporter = new BugReporter(console.environment());
+        var bugReporter = new BugReporter(console.environment(), console.messageScreen());
         String[] expandedArgs = expandAliases(args);
         CommandLine commandLine = createCommandLine(console, bugReporter, List.of(expandedArgs));
         try {
@@ -99,6 +99,7 @@ public final class Main {
     private static CommandLine createCommandLine(Console console, BugReporter bugReporter, List<String> args) {
         var commandLine = new CommandLine(new StretchcCommand(console));
         StretchcCommand.subcommandsFor(args).forEach(commandLine::addSubcommand);
+        HelpLayout.install(commandLine);
         return commandLine
                 .setOut(console.out())
                 .setErr(console.err())

@@ -8,14 +8,14 @@ final class OptionChecks {
 
     static void requireAtLeast(String option, @Nullable Number value, long min) {
         if (value != null && value.longValue() < min) {
-            throw new UsageException("`" + option + "` must be at least " + min + ".");
+            throw new UsageException("`" + option + "` must be at least " + min);
         }
     }
 
     /** Checks that the value is between the bounds, which are inclusive. */
     static void requireInRange(String option, @Nullable Number value, long min, long max) {
         if (value != null && (value.longValue() < min || value.longValue() > max)) {
-            throw new UsageException("`" + option + "` must be a number from " + min + " to " + max + ".");
+            throw new UsageException("`" + option + "` must be between " + min + " and " + max);
         }
     }
 }

@@ -14,9 +14,9 @@ final class OutputOptions {
 
     @Option(
             names = "--check",
-            description = "Write nothing; print a diff, and end with 3 if settings in DIR are out of date.")
+            description = "Print a diff instead of writing files. Exit with code 3 if settings in DIR are out of date.")
     boolean checkOnly;
 
-    @Option(names = "--strict", description = "Fail on warnings, too.")
+    @Option(names = "--strict", description = "Treat warnings as errors.")
     boolean strict;
 }

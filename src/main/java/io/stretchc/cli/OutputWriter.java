@@ -49,11 +49,11 @@ record OutputWriter(Console console, OutputOptions options) {
         var reporter = new DiagnosticReporter(options.strict, options.directory);
         console.err().print(DiagnosticReporter.render(loaded, DiagnosticReporter.Format.text, console.messageScreen()));
         if (reporter.fails(loaded)) {
-            console.say(DiagnosticReporter.view(loaded).summary() + "; nothing was written");
+            console.say(DiagnosticReporter.view(loaded).summary() + "; no files were written");
             return ExitCode.INVALID;
         }
         reporter.describeExemptWarnings(loaded).ifPresent(console::say);
-        console.waits("the configurations are made");
+        console.showActivity("Compiling");
         try {
             List<Job> jobs = planJobs(loaded, compiler, scope);
             return options.checkOnly ? compare(jobs) : apply(jobs);
@@ -76,9 +76,9 @@ record OutputWriter(Console console, OutputOptions options) {
             String otherSource = sourceByCluster.putIfAbsent(cluster, source);
             if (otherSource != null) {
                 String message = Messages.format(
-                        "The topologies %s and %s both compile into %s.",
+                        "Topologies %s and %s both compile into %s.",
                         otherSource, source, options.directory.resolve(cluster));
-                throw new OutputException(Code.FS102, message, "Give their clusters different names.");
+                throw new OutputException(Code.FS102, message, "Give each cluster a different `cluster.name`.");
             }
             jobs.add(planJob(cluster, source, compiler.apply(topology), scope));
         }
@@ -125,8 +125,8 @@ record OutputWriter(Console console, OutputOptions options) {
             console.say(options.directory
                     + (settingsDiffer
                             ? " is out of date"
-                            : " has the settings of the topology, but its comments or pages for people are older")
-                    + "; `stretchc compile` brings it up to date");
+                            : " has up-to-date settings; only comments or documentation differ")
+                    + ". Run `stretchc compile` to update it.");
         }
         return settingsDiffer ? ExitCode.DIFFERENT : ExitCode.OK;
     }
@@ -148,8 +148,8 @@ record OutputWriter(Console console, OutputOptions options) {
         for (FileChange change : job.changes()) {
             if (change.kind() == FileChange.Kind.KEEP) {
                 Path file = job.root().resolve(change.path());
-                printDiagnostic(Code.FS103, file + " no longer belongs here, but was changed by hand; it stays.");
-                console.say("    fix: Remove it, or keep it somewhere else.");
+                printDiagnostic(Code.FS103, file + " is obsolete, but was kept because it has manual edits.");
+                console.say("    fix: Move any edits that you need into the topology, then delete the file.");
             }
         }
     }

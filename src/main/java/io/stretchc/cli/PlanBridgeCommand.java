@@ -15,9 +15,11 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan bridge}: plans a temporary failover from a site that will return with its data. */
 @Command(
         name = "bridge",
+        hidden = true,
         description = {
-            "Plan how to go on without a site that will come back with its data.",
-            "Restores the quorum of the meta group. No server is removed, and streams stay where they" + " are."
+            "Plan a temporary failover from a site that will return with its data.",
+            "Restores the quorum of the meta group. No server is removed, and no stream is moved.",
+            "`stretchc plan --unavailable` selects this scenario when the meta group has no leader."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan bridge --lost us topologies/stretch.yaml -o plan.yaml")
@@ -37,7 +39,7 @@ final class PlanBridgeCommand extends AbstractCommand {
             paramLabel = "X[,X...]",
             hideParamSyntax = true,
             required = true,
-            description = "Sites and servers that are lost.")
+            description = "Sites and servers that are temporarily unavailable.")
     private List<String> lost;
 
     @Mixin

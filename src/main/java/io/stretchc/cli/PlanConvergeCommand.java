@@ -12,10 +12,12 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan converge}: plans the changes that make a cluster match its topology. */
 @Command(
         name = "converge",
+        hidden = true,
         description = {
-            "Plan how a live cluster becomes what its topology declares: servers join, get new"
-                    + " configurations and leave, and streams move and change their number of replicas.",
-            "One change at a time, and no group loses its quorum. `stretchc diff` shows what the change" + " means."
+            "Plan the changes that make a live cluster match its topology.",
+            "Adds, reconfigures and removes servers, and creates, changes and moves streams. Every Raft group keeps"
+                    + " its quorum. Use `stretchc diff` to review the effects of a change.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -34,8 +36,7 @@ final class PlanConvergeCommand extends AbstractCommand {
 
     @Option(
             names = "--restart",
-            description = "Restart all servers, or those of --target, with their compiled configurations, even if"
-                    + " nothing changed.")
+            description = "Force a rolling restart of all servers, or those of --target, even if nothing changed.")
     private boolean restart;
 
     @Mixin

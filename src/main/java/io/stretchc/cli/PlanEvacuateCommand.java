@@ -10,12 +10,12 @@ import picocli.CommandLine.Mixin;
 /** {@code stretchc plan evacuate}: plans how servers are drained before they are stopped. */
 @Command(
         name = "evacuate",
+        hidden = true,
         description = {
-            "Plan how servers, or all servers of a site, are relieved before they are stopped together"
-                    + " for a while.",
-            "Leaders move off them. Streams that could not do without them get other servers, and"
-                    + " arbiters join if the meta group could not. `plan failback` brings leaders and streams"
-                    + " back."
+            "Plan to drain servers or a site before maintenance.",
+            "Moves leaders away, moves streams that would lose their quorum, and adds arbiters if the meta group"
+                    + " would lose its quorum. After the maintenance, `stretchc plan` plans the failback.",
+            "`stretchc plan --drain` creates the same plan."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {

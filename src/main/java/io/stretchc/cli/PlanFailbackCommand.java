@@ -9,11 +9,12 @@ import picocli.CommandLine.Mixin;
 /** {@code stretchc plan failback}: plans how leaders and streams return to servers that were drained. */
 @Command(
         name = "failback",
+        hidden = true,
         description = {
-            "Plan how leaders and streams come back to servers that were evacuated and run again.",
-            "First the servers get their own tags again, last the arbiters that joined for the"
-                    + " evacuation leave. Like `plan converge`, it also carries out every other change of the"
-                    + " topology."
+            "Plan the failback to drained servers that are running again.",
+            "Restores their tags, moves streams and leaders back, and removes the arbiters that were added for the"
+                    + " drain. The plan also includes all other pending changes of the topology.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan failback topologies/stretch.yaml -o plan.yaml")

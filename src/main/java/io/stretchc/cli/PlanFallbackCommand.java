@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -13,11 +14,13 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan fallback}: plans how streams are re-replicated while one of their servers is unreachable. */
 @Command(
         name = "fallback",
+        aliases = "re-replicate",
+        hidden = true,
         description = {
-            "Plan how streams get their missing replicas back while one of their servers is silent.",
-            "Each stream gets a replica on a spare server that is lent the tags, moves to a fallback of"
-                    + " its placement, or waits: whichever is safest, then whichever moves the least data. --undo"
-                    + " brings streams home."
+            "Plan to re-replicate streams while one of their servers is unreachable.",
+            "Each stream gets a replica on a spare server with temporary tags, moves to its fallback placement, or"
+                    + " waits. The safest option is chosen, then the one that moves the least data.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -32,10 +35,12 @@ final class PlanFallbackCommand extends AbstractCommand {
     @Option(
             names = "--stream",
             paramLabel = "ACCOUNT/STREAM",
-            description = "Only this stream; may be repeated (default: all streams).")
+            description = "Re-replicate only this stream; repeatable (default: all streams).")
     private List<String> streams = List.of();
 
-    @Option(names = "--undo", description = "Bring streams that fell back home, and give lent tags back.")
+    @Option(
+            names = "--undo",
+            description = "Move streams back to their preferred placement, and remove temporary tags.")
     private boolean undo;
 
     @Mixin
@@ -52,7 +57,7 @@ final class PlanFallbackCommand extends AbstractCommand {
     private static StreamId parseStream(String argument) {
         int slash = argument.indexOf('/');
         if (slash < 1 || slash == argument.length() - 1) {
-            throw new UsageException("'" + argument + "' is not a stream; name it as ACCOUNT/STREAM.");
+            throw new UsageException("invalid stream " + Messages.quote(argument) + ": expected ACCOUNT/STREAM");
         }
         return new StreamId(argument.substring(0, slash), argument.substring(slash + 1));
     }

@@ -10,9 +10,11 @@ import picocli.CommandLine.Mixin;
 /** {@code stretchc plan home}: plans how streams and leaders move to their preferred placement. */
 @Command(
         name = "home",
+        hidden = true,
         description = {
-            "Plan how streams and leaders that are elsewhere come home: one change per stream, leaders" + " last.",
-            "`apply` limits how much moves at the same time (--moves, --move-bytes)."
+            "Plan to move streams and leaders back to their preferred placement.",
+            "Streams move first, then leaders. To limit concurrent moves, pass --moves or --move-bytes to `apply`.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan home topologies/stretch.yaml -o plan.yaml")

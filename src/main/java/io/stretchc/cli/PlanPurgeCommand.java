@@ -11,10 +11,13 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan purge}: plans the removal of stale peers, and of servers that the topology does not declare. */
 @Command(
         name = "purge",
+        aliases = "remove-stale-peers",
+        hidden = true,
         description = {
-            "Plan how to remove every trace of servers that the topology does not declare.",
-            "They may be members of the meta group, peers of streams and consumers, servers that still"
-                    + " run, and reserves that are no longer needed."
+            "Plan to remove stale peers, and servers that the topology does not declare.",
+            "Covers peers of the meta group, streams and consumers, undeclared servers that are still running, and"
+                    + " standby servers that are no longer needed. This is not a stream purge.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan purge topologies/stretch.yaml -o plan.yaml")

@@ -14,10 +14,11 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc plan readmit}: plans how removed servers rejoin the meta group under their own names. */
 @Command(
         name = "readmit",
+        hidden = true,
         description = {
-            "Plan how servers that were removed from the meta group become members again under their" + " own names.",
-            "A follower is restarted and becomes leader, since a leader that remembers the removal"
-                    + " refuses the name."
+            "Plan for removed servers to rejoin the meta group under their original names.",
+            "A meta leader that remembers the removal rejects these names, so the plan restarts a follower and makes"
+                    + " it the leader."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan readmit us_1 topologies/stretch.yaml -o plan.yaml")
@@ -27,14 +28,14 @@ final class PlanReadmitCommand extends AbstractCommand {
 
     @Option(
             names = "--keep-stores",
-            description = "Let the servers start with their old stores, which are emptied otherwise.")
+            description = "Start the servers with their existing stores instead of empty ones.")
     private boolean keepStores;
 
     @Parameters(
             arity = "2..*",
             paramLabel = "SERVER... TOPOLOGY",
             hideParamSyntax = true,
-            description = "Servers that were removed, then the topology file.")
+            description = "Removed servers, followed by the topology file.")
     private List<String> arguments;
 
     @Override

@@ -15,10 +15,12 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan recover}: plans the failover from a site that is permanently lost. */
 @Command(
         name = "recover",
+        hidden = true,
         description = {
-            "Plan how to go on without a site that is gone for good.",
-            "Restores the quorum of the meta group, moves streams to survivors, and removes the dead"
-                    + " servers, in the order that the running nats-server version needs."
+            "Plan the failover from a permanently lost site.",
+            "Restores the quorum of the meta group, moves streams to the surviving servers, and removes the lost"
+                    + " peers, in the order that the running nats-server version requires.",
+            "`stretchc plan --lost` selects this scenario when it is needed."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -45,7 +47,7 @@ final class PlanRecoverCommand extends AbstractCommand {
             paramLabel = "X[,X...]",
             hideParamSyntax = true,
             required = true,
-            description = "Sites and servers that are lost.")
+            description = "Sites and servers that are permanently lost.")
     private List<String> lost;
 
     @Mixin

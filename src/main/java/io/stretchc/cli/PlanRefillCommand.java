@@ -12,10 +12,12 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
         name = "refill",
+        hidden = true,
         description = {
-            "Plan how streams are filled again from their fullest copy, if their leader lacks some of"
-                    + " its messages.",
-            "The servers with shorter copies stop together and come back empty."
+            "Plan to resynchronize streams whose leader lacks messages that another replica has.",
+            "The servers with incomplete replicas are stopped together and restarted with empty stores. They then"
+                    + " catch up from the most complete replica.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan refill topologies/stretch.yaml -o plan.yaml")

@@ -15,10 +15,12 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc plan replace}: plans how another server takes over from one that is permanently lost. */
 @Command(
         name = "replace",
+        hidden = true,
         description = {
-            "Plan how another server takes the role of one that is gone for good.",
-            "That is its replacement in the topology, under a new name; or, with --by, a running"
-                    + " server, which gets its tags."
+            "Plan to replace a permanently lost server.",
+            "By default, the replacement that the topology declares joins under a new name. With --by, a running"
+                    + " server takes over the tags of the lost one.",
+            "`stretchc plan --lost SERVER` selects this scenario when a replacement is possible."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -32,7 +34,7 @@ final class PlanReplaceCommand extends AbstractCommand {
     @Option(
             names = "--by",
             paramLabel = "SERVER",
-            description = "A running server, or a replacement that is kept ready.")
+            description = "Server that takes over: a running server or a declared replacement.")
     private @Nullable String successor;
 
     @Parameters(
@@ -40,7 +42,7 @@ final class PlanReplaceCommand extends AbstractCommand {
             arity = "2",
             paramLabel = "SERVER TOPOLOGY",
             hideParamSyntax = true,
-            description = "Server that is gone for good, then the topology file.")
+            description = "Lost server, followed by the topology file.")
     private List<String> arguments;
 
     @Override

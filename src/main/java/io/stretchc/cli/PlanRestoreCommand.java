@@ -13,9 +13,13 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan restore}: plans the rebuild of a lost site with empty stores. */
 @Command(
         name = "restore",
+        aliases = "rebuild-site",
+        hidden = true,
         description = {
-            "Plan how a site that was given up comes back empty, under new names or under its old ones.",
-            "Its servers join, streams and leaders come home, and the reserves that took its place are" + " removed."
+            "Plan to rebuild a site that was declared lost, with empty stores.",
+            "Its servers join under new names, streams and leaders move back to their preferred placement, and the"
+                    + " standby servers that took its place are removed. To restore a backup, use `stretchc restore-stream`.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan restore --site us topologies/stretch.yaml -o plan.yaml")
@@ -25,8 +29,8 @@ final class PlanRestoreCommand extends AbstractCommand {
 
     @Option(
             names = "--same-names",
-            description = "Bring it back under its old names: removed names are admitted again, originals replace"
-                    + " their stand-ins.")
+            description = "Keep the original server names: removed names are readmitted, and the servers replace their"
+                    + " stand-ins.")
     private boolean sameNames;
 
     @Option(
@@ -34,7 +38,7 @@ final class PlanRestoreCommand extends AbstractCommand {
             paramLabel = "X[,X...]",
             hideParamSyntax = true,
             required = true,
-            description = "Site that comes back, or the sites and servers that were lost together.")
+            description = "Site to rebuild, or all sites and servers that were declared lost together.")
     private List<String> sites;
 
     @Mixin

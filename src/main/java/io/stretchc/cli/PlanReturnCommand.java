@@ -13,10 +13,12 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan return}: plans how a site rejoins with its data after a temporary failover. */
 @Command(
         name = "return",
+        hidden = true,
         description = {
-            "Plan how a site that was away comes back with its data.",
-            "Its servers start with their stores, streams get all their replicas back, and the reserves"
-                    + " that bridged its absence are removed."
+            "Plan for a site to rejoin with its data after a temporary failover.",
+            "Its servers start with their existing stores, streams become fully replicated again, and the standby"
+                    + " servers of the failover are removed.",
+            PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan return --site us topologies/stretch.yaml -o plan.yaml")
@@ -29,7 +31,7 @@ final class PlanReturnCommand extends AbstractCommand {
             paramLabel = "X[,X...]",
             hideParamSyntax = true,
             required = true,
-            description = "Site that comes back, or the sites and servers that were lost together.")
+            description = "Site that rejoins, or all sites and servers that were unavailable together.")
     private List<String> sites;
 
     @Mixin

@@ -11,10 +11,12 @@ import picocli.CommandLine.Option;
 /** {@code stretchc plan upgrade}: plans a rolling restart with another nats-server version. */
 @Command(
         name = "upgrade",
+        hidden = true,
         description = {
-            "Plan how all servers are restarted with another release of nats-server, one at a time.",
-            "No group loses its quorum, and the meta leader comes last. If two releases must not run"
-                    + " side by side, the servers first get a release between them."
+            "Plan a rolling upgrade to another nats-server version.",
+            "Restarts one server at a time, the meta leader last, so that every Raft group keeps its quorum. If the"
+                    + " two versions cannot run together, the plan goes through an intermediate version.",
+            "`stretchc plan --upgrade-to` creates the same plan."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc plan upgrade --to 2.15.3 topologies/stretch.yaml -o plan.yaml")
@@ -24,16 +26,16 @@ final class PlanUpgradeCommand extends AbstractCommand {
 
     @Option(
             names = "--direct",
-            description = "Upgrade without a release between. If one would be needed, the servers get a feature flag"
-                    + " instead. Afterwards, `plan converge --restart` removes it.")
+            description = "If an intermediate version is needed, set a feature flag instead. Remove the flag"
+                    + " afterwards with `stretchc plan converge --restart`.")
     private boolean direct;
 
     @Option(
             names = "--to",
-            paramLabel = "V",
+            paramLabel = "VERSION",
             required = true,
             converter = VersionConverter.class,
-            description = "The release that all servers run afterwards.")
+            description = "nats-server version to upgrade to.")
     private ServerVersion targetVersion;
 
     @Mixin

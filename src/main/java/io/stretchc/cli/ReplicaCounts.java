@@ -47,7 +47,7 @@ final class ReplicaCounts {
         for (StreamState.Replica replica : stream.get().now().replicas()) {
             unread.computeIfPresent(
                     replica.server().text(),
-                    (server, reason) -> reason + "; it reports that it holds "
+                    (server, reason) -> reason + "; the server reports "
                             + (replica.messages() == 0
                                     ? "no messages"
                                     : replica.messages() + " messages, sequences " + replica.firstSequence() + " to "

@@ -18,11 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore-stream",
         description = {
-            "Restore streams with their consumers from backups made by `stretchc backup` or the nats CLI.",
-            "First reads every backup to its end. Refuses a backup that is cut off, changed or"
-                    + " incomplete, and a stream that exists already, before anything is changed. Ends when each"
-                    + " stream has a leader and all its replicas are current. A stream keeps its name, since"
-                    + " nats-server cannot restore it under another. Finds the login like `observe`."
+            "Restore streams and their consumers from backups of `stretchc backup` or the nats CLI.",
+            "Verifies all backups first. If one is corrupt or incomplete, or a stream already exists, no changes are"
+                    + " made. Waits until each stream is fully replicated. Streams keep their names: nats-server"
+                    + " cannot rename them during a restore."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -31,37 +30,31 @@ import picocli.CommandLine.Parameters;
         })
 final class RestoreStreamCommand extends AbstractCommand {
 
-    @Parameters(
-            index = "0",
-            paramLabel = "DIR",
-            description = "Directory of one backup, or one with several backups below it.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "A backup, or a directory that contains backups.")
     private String directory;
 
     @Option(
             names = "--topology",
             paramLabel = "FILE",
-            description = "Topology file, which names contexts to log in with.")
+            description = "Topology file, used to find servers and credentials.")
     private @Nullable String topologyFile;
 
     @Option(
             names = "--account",
             paramLabel = "ACCOUNT",
-            description = "Only backups of this account; the target account for a backup that does not name its own.")
+            description = "Restore only this account. Also the target account for backups that do not record one.")
     private @Nullable String account;
 
-    @Option(names = "--stream", paramLabel = "STREAM", description = "Only streams with this name; may be repeated.")
+    @Option(names = "--stream", paramLabel = "STREAM", description = "Restore only streams with this name; repeatable.")
     private List<String> streams = List.of();
 
-    @Option(
-            names = "--tag",
-            paramLabel = "TAG",
-            description = "Place the streams by this tag, instead of their own; may be repeated.")
+    @Option(names = "--tag", paramLabel = "TAG", description = "Override the placement tags; repeatable.")
     private List<String> tags = List.of();
 
-    @Option(names = "--replicas", paramLabel = "N", description = "Number of replicas, 1 to 5, instead of their own.")
+    @Option(names = "--replicas", paramLabel = "N", description = "Override the number of replicas, 1 to 5.")
     private @Nullable Integer replicas;
 
-    @Option(names = "--check", description = "Only read the backups to their end, and report what is in them.")
+    @Option(names = "--check", description = "Verify and list the backups without restoring them.")
     private boolean checkOnly;
 
     @Mixin

@@ -15,10 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "salvage",
         description = {
-            "Read a stream out of the copied store of a lost server, for messages that nobody else has.",
-            "Writes a backup, which `stretchc restore-stream` brings into a cluster. With `--as`, the"
-                    + " stream gets another name, so that it can be there beside the one that goes on. The copy is"
-                    + " not changed. A nats-server of its own reads it, on this machine."
+            "Extract a stream from a copy of a lost server's store, to recover messages that no other replica has.",
+            "Writes a backup for `stretchc restore-stream`. Use --as to restore it next to the live stream, under"
+                    + " another name. Runs a temporary nats-server on this machine, and does not modify the store."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -30,44 +29,44 @@ final class SalvageCommand extends AbstractCommand {
 
     @Parameters(
             index = "0",
-            paramLabel = "COPY",
-            description = "The copied store: a directory that contains `jetstream`.")
+            paramLabel = "STORE",
+            description = "Copy of the store: the directory that contains `jetstream`.")
     private String storeCopy;
 
-    @Option(names = "--stream", paramLabel = "STREAM", required = true, description = "The stream to read.")
+    @Option(names = "--stream", paramLabel = "STREAM", required = true, description = "Stream to extract.")
     private String stream;
 
     @Option(
             names = "--account",
             paramLabel = "ACCOUNT",
-            description = "Its account, if several have a stream of this name.")
+            description = "Account of the stream, if the name is ambiguous.")
     private @Nullable String account;
 
     @Option(
             names = "--after",
             paramLabel = "SEQUENCE",
-            description = "Only messages after this one, such as the last one that survivors have.")
+            description = "Extract only messages after this sequence, such as the last one on the surviving replicas.")
     private long afterSequence = 0L;
 
-    @Option(names = "--as", paramLabel = "NAME", description = "Another name for the stream.")
+    @Option(names = "--as", paramLabel = "NAME", description = "Name of the stream in the backup.")
     private @Nullable String newName;
 
     @Option(
             names = "--server-version",
-            paramLabel = "V",
+            paramLabel = "VERSION",
             required = true,
             converter = VersionConverter.class,
-            description = "The nats-server release of the cluster; fetched if this machine does not have it.")
+            description = "nats-server version of the cluster; downloaded if not installed.")
     private ServerVersion version;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory of the backup.")
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory to write the backup to.")
     private String backupDirectory;
 
     @Override
     ExitCode run(Console console) throws QueryFault, BackupException {
         OptionChecks.requireAtLeast("--after", afterSequence, 0);
         if (newName != null && !newName.matches("[A-Za-z0-9_-]{1,255}")) {
-            throw new UsageException("`--as` must consist of letters, digits, `_` and `-`.");
+            throw new UsageException("`--as` may contain only letters, digits, `_` and `-`");
         }
         var salvage =
                 new SalvageRun(console, storeCopy, account, stream, newName, afterSequence, version, backupDirectory);

@@ -20,10 +20,10 @@ final class ServerSelection {
             arity = "1..*",
             paramLabel = "[SERVER...] TOPOLOGY",
             hideParamSyntax = true,
-            description = "Servers to stop, then the topology file.")
+            description = "Servers to stop, followed by the topology file.")
     private List<String> arguments = List.of();
 
-    @Option(names = "--site", paramLabel = "SITE", description = "Stop all servers of this site.")
+    @Option(names = "--site", paramLabel = "SITE", description = "Select all servers of this site.")
     private @Nullable String site;
 
     /** Returns the last argument, after checking that either servers or a site are given. */
@@ -31,12 +31,12 @@ final class ServerSelection {
         boolean hasServers = arguments.size() > 1;
         boolean hasSite = site != null;
         if (hasServers == hasSite) {
-            throw new UsageException("Give servers before the topology file, or a site with --site.");
+            throw new UsageException("pass either server names before the topology file, or --site");
         }
         return arguments.get(arguments.size() - 1);
     }
 
-    /** Formats the selection as the value of {@code plan --stop}. */
+    /** Formats the selection as the value of {@code plan --drain}. */
     String toStopArgument() {
         return site == null
                 ? serverNames().stream().map(DisplayedArgument::quote).collect(Collectors.joining(","))
@@ -58,7 +58,7 @@ final class ServerSelection {
             List<SiteName> sites =
                     topology.source().sites().stream().map(Site::name).toList();
             throw new UsageException(
-                    Messages.format("The topology has no servers in a site `%s`; its sites are %s.", site, sites));
+                    Messages.format("the topology has no servers in site `%s`\n\nSites: %s", site, sites));
         }
         return servers;
     }
@@ -71,8 +71,8 @@ final class ServerSelection {
         if (!unknown.isEmpty()) {
             boolean namesSite = topology.source().sites().stream()
                     .anyMatch(s -> unknown.contains(s.name().text()));
-            throw new UsageException("The topology has no server " + Messages.quoteAll(unknown) + "; it has "
-                    + Messages.quoteAll(known) + "." + (namesSite ? " For a site, use --site." : ""));
+            throw new UsageException("the topology has no server " + Messages.quoteAll(unknown) + "\n\nServers: "
+                    + Messages.quoteAll(known) + (namesSite ? "\nTo select a site, use --site." : ""));
         }
         return serverNames().stream().distinct().map(ServerName::new).toList();
     }

@@ -17,41 +17,29 @@ import picocli.CommandLine.ScopeType;
         versionProvider = StretchcCommand.VersionProvider.class,
         sortOptions = false,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Configurations and recovery plans for NATS JetStream clusters stretched over data centres.",
+        description =
+                "Configuration management and disaster recovery for NATS JetStream clusters that span data centres.",
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
-            "  stretchc validate topologies/stretch.yaml",
-            "  stretchc compile topologies/stretch.yaml --out out",
+            "  stretchc validate prod.yaml            # check the design",
+            "  stretchc compile prod.yaml             # write the server configurations",
+            "  stretchc plan prod.yaml -o plan.yaml   # preview the changes",
+            "  stretchc apply plan.yaml               # apply them",
+            "  stretchc status prod.yaml              # start here in an incident",
             "",
-            "Exit codes: 0 done; 1 invalid input; 2 wrong usage; 3 differences or broken invariants; 4 refused;",
-            "5 stopped part-way; 6 out of reach; 70 a bug in stretchc."
+            "Exit codes:",
+            "  0   Success",
+            "  1   Invalid input",
+            "  2   Invalid command line",
+            "  3   Differences found, or a check failed",
+            "  4   Refused: unsafe or not possible in the current state",
+            "  5   Stopped before completion; run the command again to resume",
+            "  6   Cannot reach or authenticate to the cluster or another resource",
+            "  70  Internal error (a bug in stretchc)",
+            "",
+            "Run `stretchc COMMAND --help` for the options of a command."
         })
 final class StretchcCommand extends AbstractCommand {
-    private static final List<Class<? extends AbstractCommand>> SUBCOMMANDS = List.of(
-            InitCommand.class,
-            ImportCommand.class,
-            ValidateCommand.class,
-            ExplainCommand.class,
-            CompileCommand.class,
-            ArbiterCommand.class,
-            ObserveCommand.class,
-            BackupCommand.class,
-            RestoreStreamCommand.class,
-            SalvageCommand.class,
-            OkToStopCommand.class,
-            OkToStartCommand.class,
-            SimulateCommand.class,
-            DiffCommand.class,
-            DriftCommand.class,
-            GraphCommand.class,
-            StatusCommand.class,
-            VerifyCommand.class,
-            PlanCommand.class,
-            ShowCommand.class,
-            ApplyCommand.class,
-            LabCommand.class,
-            DrillCommand.class,
-            GenerateCompletionCommand.class);
 
     private final Console console;
     /** Is set by picocli before any command runs, wherever the option stands. */
@@ -71,11 +59,12 @@ final class StretchcCommand extends AbstractCommand {
      */
     static List<Class<? extends AbstractCommand>> subcommandsFor(List<String> args) {
         String first = args.isEmpty() ? "" : args.get(0);
-        List<Class<? extends AbstractCommand>> named = SUBCOMMANDS.stream()
+        List<Class<? extends AbstractCommand>> all = CommandCatalog.commandClasses();
+        List<Class<? extends AbstractCommand>> named = all.stream()
                 .filter(command -> command.getAnnotation(Command.class).name().equals(first))
                 .toList();
         boolean needsAll = named.isEmpty() || named.contains(GenerateCompletionCommand.class);
-        return needsAll ? SUBCOMMANDS : named;
+        return needsAll ? all : named;
     }
 
     boolean isVerbose() {
@@ -88,7 +77,7 @@ final class StretchcCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        throw new UsageException("A command is missing.");
+        throw new UsageException("no command given");
     }
 
     /** Reads the version from the manifest of the jar. */

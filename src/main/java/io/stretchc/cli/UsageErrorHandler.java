@@ -27,8 +27,8 @@ record UsageErrorHandler(Screen screen) implements CommandLine.IParameterExcepti
         if (lacksSubcommand) {
             command.usage(err);
         } else {
-            err.print("Usage: " + command.getHelp().synopsis("Usage: ".length()));
-            err.println("`" + command.getCommandSpec().qualifiedName() + " --help` shows all options.");
+            err.print(HelpLayout.synopsis(command.getCommandSpec()));
+            err.println("Run `" + command.getCommandSpec().qualifiedName() + " --help` for details.");
         }
         return ExitCode.USAGE.number();
     }
@@ -47,18 +47,23 @@ record UsageErrorHandler(Screen screen) implements CommandLine.IParameterExcepti
     private static String describeUnmatched(String argument, CommandLine command) {
         if (argument.startsWith("-") && argument.length() > 1) {
             String option = argument.replaceFirst("=.*", "");
-            return "There is no option " + Messages.quote(option) + "."
-                    + NameSuggester.didYouMean(
-                            option, command.getCommandSpec().optionsMap().keySet());
+            return withSuggestion(
+                    "unknown option " + Messages.quote(option),
+                    NameSuggester.didYouMean(
+                            option, command.getCommandSpec().optionsMap().keySet()));
         }
         if (command.getSubcommands().isEmpty()) {
-            return Messages.quote(argument) + " is an unexpected argument.";
+            return "unexpected argument " + Messages.quote(argument);
         }
         String suggestion = guessCommand(argument, command)
                 .map(guess -> " Did you mean `" + guess + "`?")
                 .orElseGet(() -> NameSuggester.didYouMean(
                         argument, command.getSubcommands().keySet()));
-        return "There is no command " + Messages.quote(argument) + "." + suggestion;
+        return withSuggestion("unknown command " + Messages.quote(argument), suggestion);
+    }
+
+    private static String withSuggestion(String mistake, String suggestion) {
+        return suggestion.isEmpty() ? mistake : mistake + "\n\n" + suggestion.strip();
     }
 
     /** Recognises common mistakes that are not misspellings. */

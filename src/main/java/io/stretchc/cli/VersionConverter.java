@@ -11,7 +11,8 @@ final class VersionConverter implements ITypeConverter<ServerVersion> {
     @Override
     public ServerVersion convert(String value) {
         ServerVersion version = ServerVersion.parse(value)
-                .orElseThrow(() -> new TypeConversionException("`" + value + "` is not a version such as 2.12.15"));
+                .orElseThrow(
+                        () -> new TypeConversionException(Messages.quote(value) + " is not a version such as 2.12.15"));
         if (KnownVersions.wasSkipped(version)) {
             throw new TypeConversionException(describeSkipped(version));
         }
@@ -20,7 +21,7 @@ final class VersionConverter implements ITypeConverter<ServerVersion> {
 
     /** Describes a version number that was never released, and names its neighbours. */
     static String describeSkipped(ServerVersion version) {
-        return "nats-server " + version + " was never released; the releases next to it are "
+        return "nats-server " + version + " was never released; the nearest versions are "
                 + Messages.quoteAll(KnownVersions.neighboursOf(version));
     }
 }

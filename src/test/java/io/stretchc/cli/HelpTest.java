@@ -7,51 +7,98 @@ import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the help of every command that {@code --help} lists. */
+/** Tests the help of every command, and the completion script. */
 class HelpTest {
     private static final Pattern LISTED = Pattern.compile("(?m)^  ([a-z-]+)  +\\S");
 
     /** Returns each command as its list of arguments; the top-level command is the empty list. */
+    private static final List<String> SCENARIO_NAMES = List.of(
+            "recover bridge restore return readmit purge fallback replace home refill converge failback upgrade evacuate"
+                    .split(" ", -1));
+
+    /** Returns each command that a help lists, as its arguments; the top-level command is the empty list. */
+    static Stream<List<String>> listedCommands() {
+        return withListedSubcommands(List.of());
+    }
+
+    private static Stream<List<String>> withListedSubcommands(List<String> command) {
+        String beforeExamples = help(command).out().split("\nExamples?:", 2)[0];
+        Stream<List<String>> subcommands = LISTED.matcher(beforeExamples)
+                .results()
+                .map(name -> Stream.concat(command.stream(), Stream.of(name.group(1)))
+                        .toList());
+        return Stream.concat(Stream.of(command), subcommands.flatMap(HelpTest::withListedSubcommands));
+    }
+
+    static Stream<List<String>> scenarioCommands() {
+        return SCENARIO_NAMES.stream().map(name -> List.of("plan", name));
+    }
+
     static Stream<List<String>> commands() {
-        var found = new ArrayList<List<String>>(List.of(List.of()));
-        for (int i = 0; i < found.size(); i++) {
-            String help = help(found.get(i)).out();
-            int from = help.indexOf("Commands:\n");
-            Matcher matcher = LISTED.matcher(from < 0 ? "" : help.substring(from));
-            while (matcher.find()) {
-                var longer = new ArrayList<>(found.get(i));
-                longer.add(matcher.group(1));
-                found.add(longer);
-            }
-        }
-        return found.stream();
+        return Stream.concat(listedCommands(), scenarioCommands());
     }
 
     @Test
-    void helpListsTheMainCommands() {
-        assertThat(commands().map(c -> String.join(" ", c)))
-                .contains(
-                        "init",
-                        "validate",
-                        "explain",
-                        "compile",
-                        "arbiter",
-                        "observe",
-                        "status",
-                        "verify",
-                        "plan",
-                        "plan recover",
-                        "plan bridge",
-                        "show",
-                        "lab",
-                        "lab fetch");
+    void helpListsTheCommandsButNotTheScenariosOfPlan() {
+        assertThat(listedCommands().map(command -> String.join(" ", command)))
+                .contains("init", "validate", "status", "plan", "apply", "lab", "lab fetch", "drill matrix")
+                .noneMatch(command -> command.startsWith("plan "));
+    }
+
+    @Test
+    void everyCommandOfTheOverviewFitsOnOneLineOfANarrowTerminal() {
+        List<String> rows = help(List.of())
+                .out()
+                .lines()
+                .filter(line -> LISTED.matcher(line).find())
+                .toList();
+
+        assertThat(rows).hasSameSizeAs(CommandCatalog.commandClasses()).allMatch(row -> row.length() <= 80);
+    }
+
+    @Test
+    void commonOptionsComeBeforeAdvancedAndConnectionOptions() {
+        assertThat(help(List.of("backup")).out())
+                .containsSubsequence(
+                        OptionSection.COMMON.heading(), "--stream",
+                        OptionSection.ADVANCED.heading(), "--chunk",
+                        OptionSection.CONNECTION.heading(), "--server",
+                        OptionSection.GLOBAL.heading(), "--verbose");
+    }
+
+    @Test
+    void everyAdvancedOptionExists() {
+        OptionSection.ADVANCED_OPTIONS.forEach((name, options) -> assertThat(withListedSubcommands(List.of(name))
+                        .map(command -> help(command).out())
+                        .collect(Collectors.joining()))
+                .contains(options));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rebuild-site,restore", "remove-stale-peers,purge", "re-replicate,fallback"})
+    void anAliasSelectsItsScenario(String alias, String scenario) {
+        Invocation run = help(List.of("plan", alias));
+
+        assertThat(run.exit()).isZero();
+        assertThat(run.out()).isEqualTo(help(List.of("plan", scenario)).out());
+    }
+
+    @Test
+    void theCompletionHasHiddenCommandsAndFormerOptionNames() {
+        String script = Invocation.of("generate-completion").out();
+        String planFunction =
+                script.split("function _picocli_stretchc_plan\\(\\)", 2)[1].split("\n}", 2)[0];
+
+        assertThat(planFunction).contains(SCENARIO_NAMES).contains("'--away'", "'--stop'", "'--release'");
+        assertThat(SCENARIO_NAMES).allMatch(name -> script.contains("function _picocli_stretchc_plan_" + name + "()"));
     }
 
     static Stream<Scenario> scenarios() {
@@ -88,7 +135,7 @@ class HelpTest {
         assertThat(run.out().lines()).allMatch(l -> l.length() <= 100 || l.contains("  stretchc "));
     }
 
-    private static Invocation help(List<String> command) {
+    static Invocation help(List<String> command) {
         var args = new ArrayList<>(command);
         args.add("--help");
         return Invocation.of(args.toArray(new String[0]));
