@@ -17,22 +17,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Make a topology from the configurations of running servers, or from a live cluster.",
-            "Files that the configurations include are read too. A live cluster does not report users,"
-                    + " secrets and certificates; the command lists what you must complete.",
-            "The topology holds no secrets. Those of the files go into files of their own, which the"
-                    + " new configurations include: so the servers take these by a reload. Settings that the"
-                    + " topology does not reproduce are listed with file and line, and the exit code is 3."
+            "Create a topology from existing server configurations, or from a live cluster.",
+            "Included files are read too. A live cluster does not report users, secrets or certificates, so the command lists what you must add.",
+            "Secrets are not written to the topology. They go into separate files that the compiled configurations include, so a reload is enough to switch over.",
+            "Exits with code 3 if the topology does not reproduce a setting, and lists each with its file and line."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc import /etc/nats/nats.conf --output topology.yaml",
             "  stretchc import n1.conf n2.conf n3.conf --output topology.yaml --secrets secrets",
-            "  stretchc import values.yaml --cluster shop-nats   # of the Helm release `shop`, whose pods are"
-                    + " `shop-nats-0`, ...",
-            "  stretchc import configs/ --cluster ORDERS   # a directory with files of several clusters",
-            "  stretchc import configs/ --context admin   # with the streams of the live cluster",
-            "  stretchc import --context admin   # without any file"
+            "  stretchc import values.yaml --cluster shop-nats   # Helm values; the pods are shop-nats-0, ...",
+            "  stretchc import configs/ --cluster ORDERS   # select one of several clusters",
+            "  stretchc import configs/ --context admin   # add the streams of the live cluster",
+            "  stretchc import --context admin   # from the live cluster only"
         })
 final class ImportCommand extends AbstractCommand {
 
@@ -40,38 +37,37 @@ final class ImportCommand extends AbstractCommand {
             arity = "0..*",
             paramLabel = "[FILE...]",
             hideParamSyntax = true,
-            description = "Configurations of all servers, or directories with them. A ConfigMap, the values of the"
-                    + " official Helm chart, a compose file, or a unit of systemd will do, too.")
+            description =
+                    "The configuration files of all servers, or directories that contain them. Also accepts a ConfigMap, values of the official Helm chart, a Compose file or a systemd unit.")
     private List<String> configFiles = List.of();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "File to write; it must not exist (default: standard output).")
+            description = "Write the topology to this new file (default: standard output).")
     private String outputFile = "-";
 
     @Option(
             names = "--secrets",
             paramLabel = "DIR",
-            description = "Write the secrets of the files into this new directory, for the hosts of the servers. Keep"
-                    + " it out of version control.")
+            description =
+                    "Write the extracted secrets to this new directory. Copy it to the server hosts, and keep it out of version control.")
     private @Nullable String secretsDirectory;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Take only the servers of this cluster.")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Import only the servers of this cluster.")
     private @Nullable String cluster;
 
     @Option(
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "Version of nats-server that runs, which the files do not say (default: that of the"
-                    + " snapshot, or 2.12.15).")
+            description = "The nats-server version in use (default: the observed version, or 2.12.15).")
     private @Nullable ServerVersion version;
 
     @Option(
             names = "--snapshot",
             paramLabel = "FILE",
-            description = "Use a snapshot of `observe` instead of a live cluster.")
+            description = "Read a snapshot from `observe` instead of the live cluster.")
     private @Nullable String snapshotFile;
 
     @Mixin

@@ -114,8 +114,7 @@ public final class DeploymentFile {
                 || node.at("/nats/image").isValueNode()) {
             throw new ConfException(
                     file,
-                    "these are values of an older Helm chart. Import the configuration that it makes of them:"
-                            + " `kubectl get configmap -o yaml` shows it.");
+                    "values of this older Helm chart are not supported\n\nImport the output of `kubectl get configmap -o yaml` instead.");
         }
         boolean found = false;
         if (depth < MAX_SEARCH_DEPTH) {
@@ -152,15 +151,18 @@ public final class DeploymentFile {
         ServerCommandLine options = ServerCommandLine.parse(arguments);
         if (arguments.isEmpty() && mountsOf(service).isEmpty()) {
             throw new ConfException(file, Messages.format("""
-                    the service `%s` runs with the configuration that its image has. Copy it from the container, and
-                    import the copy.""", name));
+                    service `%s` uses the configuration built into its image
+
+                    Copy the configuration out of the container, and import that file.""", name));
         }
         String containerPath = arguments.isEmpty() ? "nats-server.conf" : options.configFile();
         MountedFile mounted =
                 containerPath == null ? new MountedFile(null, null) : findMountedFile(service, root, containerPath);
         if (mounted == null) {
             throw new ConfException(file, Messages.format("""
-                    the service `%s` reads `%s`, which is in its container. Copy it from there, and import the copy.
+                    service `%s` reads `%s`, which exists only in its container
+
+                    Copy the configuration out of the container, and import that file.
                     """, name, containerPath));
         }
         ServerVersion version =

@@ -100,7 +100,8 @@ final class KubernetesManifests {
             }
         }
         throw new ConfException(file, Messages.format("""
-                the pod `%s` reads `%s`, whose ConfigMap is not here. Put both into one file, with a line `---` between
-                them.""", name, path));
+                pod `%s` reads `%s` from a ConfigMap that is not in this file
+
+                Add the ConfigMap to this file, after a line `---`.""", name, path));
     }
 }

@@ -80,7 +80,7 @@ public record SecretFiles(
             } else if (file == null || value == null) {
                 boolean needsInnerQuotes = secret != null && !isReadAsString(secret.value());
                 missingVariables.put(
-                        name, location + (needsInnerQuotes ? ", with quotes inside: " + name + "='\"...\"'" : ""));
+                        name, location + (needsInnerQuotes ? ", including inner quotes: " + name + "='\"...\"'" : ""));
             } else {
                 addToFile(file, name, value, location);
             }

@@ -26,17 +26,16 @@ record SiteGuess(Map<String, List<ServerConf>> sites, String reason) {
         for (String prefix : LOCATION_TAG_PREFIXES) {
             Map<String, List<ServerConf>> sites = groupBySite(servers, s -> siteFromTag(s, prefix));
             if (sites.size() > 1 && !sites.containsKey(UNTAGGED)) {
-                return new SiteGuess(
-                        renameNumberedSites(sites), "a guess from the tag `" + prefix + "` of the servers.");
+                return new SiteGuess(renameNumberedSites(sites), "guessed from the server tag `" + prefix + "`.");
             }
         }
         Map<String, List<ServerConf>> sites =
                 groupBySite(servers, s -> toSiteName(s.name().replaceFirst("[-_.]?\\d+$", "")));
         return sites.size() > 1 && sites.size() < servers.size()
-                ? new SiteGuess(sites, "a guess from the names of the servers.")
+                ? new SiteGuess(sites, "guessed from the server names.")
                 : new SiteGuess(
                         Map.of(DEFAULT_SITE, servers),
-                        "neither tags nor names say where the servers are, so all are in one.");
+                        "all servers are in one site, because their tags and names show no location.");
     }
 
     private static Map<String, List<ServerConf>> groupBySite(

@@ -85,7 +85,7 @@ final class StreamImporter {
             var placement = new YamlMap().add("name", name).add("tags", tags);
             Set<String> leaderSites = leaderSitesByPlacement.getOrDefault(name, Set.of());
             if (leaderSites.size() == 1) {
-                placement.put("# leaders", "A guess: the leaders of all its streams are there now.");
+                placement.put("# leaders", "Preferred site: guessed, because all of its stream leaders are there now.");
                 placement.put("preferred_site", leaderSites.iterator().next());
             }
             placements.add(placement);
@@ -122,12 +122,15 @@ final class StreamImporter {
         stream.add("metadata", importMetadata(conf.block("metadata"), redacted));
 
         if (!pending.isEmpty()) {
-            stream.put("# left", "The topology has no key for: " + String.join(", ", pending) + ".");
+            stream.put(
+                    "# left",
+                    "Not imported, because a topology cannot declare them: " + String.join(", ", pending) + ".");
         }
         if (!redacted.isEmpty()) {
             stream.put(
                     "# redacted",
-                    "Left out as possible secrets, and kept on the server: " + Messages.quoteAll(redacted) + ".");
+                    "Not imported, because they may be secrets (the stream keeps them): " + Messages.quoteAll(redacted)
+                            + ".");
         }
         return isBucket(stream) ? toBucket(stream) : stream;
     }

@@ -145,16 +145,17 @@ public final class TopologyImporter {
     }
 
     private String formatHeader() {
-        String count = servers.size() == 1 ? "one server" : servers.size() + " servers";
-        String source = firstServer.isReported() ? "the reports of " : "the configurations of ";
-        var lines = new ArrayList<>(List.of(
-                "Made by `stretchc import` from " + source + count + ". Review it, then:",
-                "`stretchc validate` checks it, and `stretchc diff` compares it with what runs."));
+        String count = servers.size() == 1 ? "1 server" : servers.size() + " servers";
+        String source = firstServer.isReported() ? "the reported settings of " : "the configurations of ";
+        var lines = new ArrayList<>(
+                List.of(
+                        "Created by `stretchc import` from " + source + count + ".",
+                        "Review it, check it with `stretchc validate`, and compare it with your servers using `stretchc diff`."));
         if (firstServer.isReported()) {
-            lines.add("Servers do not report all settings. Complete "
+            lines.add("Servers do not report all settings. Add these yourself: "
                     + String.join(", ", findUnreportedKeys().keySet()) + ".");
         } else if (!isVersionKnown) {
-            lines.add("The configurations do not say which release runs: check `server_version`.");
+            lines.add("Version: check `server_version`, because configuration files do not state it.");
         }
         lines.addAll(notes);
         return String.join("\n", lines);
@@ -175,7 +176,7 @@ public final class TopologyImporter {
         Map.of("cluster", "routes", "gateway", "gateways", "leafnodes", "leaf nodes")
                 .forEach((block, connections) -> {
                     if (conf.containsKey(block)) {
-                        unreported.put("defaults.extra." + block, "the login of " + connections + ", if they have one");
+                        unreported.put("defaults.extra." + block, "the credentials for " + connections + ", if any");
                     }
                 });
         conf.visit((parent, name, value) -> {
@@ -183,7 +184,7 @@ public final class TopologyImporter {
                 unreported.put("tls", "the certificate files");
             }
         });
-        unreported.put("defaults.extra", "logging, and other settings that the configurations contain");
+        unreported.put("defaults.extra", "logging, and any other settings in your configuration files");
         return unreported;
     }
 
@@ -212,7 +213,7 @@ public final class TopologyImporter {
 
     private void addServerNotes(HostGuesser hosts) {
         if (isSingleServer() && !firstServer.routes().isEmpty()) {
-            notes.add("Servers: the routes lead to " + abbreviate(firstServer.routes())
+            notes.add("Servers: this server has routes to " + abbreviate(firstServer.routes())
                     + ". Import the configurations of all servers together.");
         }
         List<String> withPublishedPort = servers.stream()
@@ -220,20 +221,21 @@ public final class TopologyImporter {
                 .map(ServerConf::name)
                 .toList();
         if (!withPublishedPort.isEmpty()) {
-            notes.add("Ports: the routes lead to another port than that on which " + abbreviate(withPublishedPort)
-                    + " listen, as with containers. `ports.cluster` is that of the routes.");
+            notes.add(
+                    "Ports: routes to " + abbreviate(withPublishedPort)
+                            + " use another port than the listener, as with published container ports. `ports.cluster` is the port in the routes.");
         }
         boolean shareOneFile =
                 servers.size() > 1 && servers.stream().allMatch(s -> s.file().equals(firstServer.file()));
         if (shareOneFile && isNameFromEnvironment) {
-            notes.add("Servers: those that the routes lead to; `server_name` comes from the environment.");
+            notes.add("Servers: derived from the routes, because `server_name` comes from the environment.");
         }
         notes.add("Sites: " + siteGuess.reason());
         if (!hosts.guessedServers().isEmpty()) {
-            notes.add("Hosts: those of " + abbreviate(hosts.guessedServers()) + " are a guess from the routes.");
+            notes.add("Hosts: guessed from the routes for " + abbreviate(hosts.guessedServers()) + ".");
         }
         if (!servers.stream().allMatch(ServerConf::hasExplicitName)) {
-            notes.add("Names: a server without `server_name` has the name of its file.");
+            notes.add("Names: a server without `server_name` is named after its file.");
         }
     }
 
@@ -377,7 +379,7 @@ public final class TopologyImporter {
         if (operatorFile != null) {
             topology.child("operator").put("include", operatorFile);
             notes.add("Operator: " + operatorFile
-                    + " must contain `operator`, `system_account` and the resolver. Put it beside accounts.conf.");
+                    + " must contain `operator`, `system_account` and the resolver. Put it next to accounts.conf.");
             return;
         }
         var confBySite = new LinkedHashMap<String, ConfBlock>();

@@ -47,13 +47,13 @@ public final class ImportText {
             Screen screen) {
         var report = new ImportText(screen);
         report.addTable(
-                "Servers do not report these parts of their configuration. Complete those that you use:",
+                "Servers do not report these settings. Add the ones that you use to the topology:",
                 "KEY",
                 "NOT REPORTED",
                 imported.unreported());
         report.addSecretFiles(secrets, secretsDirectory);
         report.addVariables(secrets);
-        String source = imported.unreported().isEmpty() ? "these files" : "what the servers report";
+        String source = imported.unreported().isEmpty() ? "the imported files" : "the reported settings";
         report.addDifferences(findDifferences(changes, servers), source, servers.size());
         return screen.wrapLines(report.text.toString());
     }
@@ -63,37 +63,34 @@ public final class ImportText {
         for (String file : secrets.contentByFile().keySet()) {
             origins.put(
                     file,
-                    "those of "
-                            + Messages.sanitizeSentence(
-                                    secrets.originsByFile().getOrDefault(file, "the addresses of routes")));
+                    "from " + Messages.sanitizeSentence(secrets.originsByFile().getOrDefault(file, "the route URLs")));
         }
         if (origins.isEmpty()) {
             return;
         }
         addTable(
-                "The topology holds no secrets. The servers read them from these files beside `accounts.conf`, and need"
-                        + " no restart for it:",
+                "Secrets are not stored in the topology. Servers read them from these files next to `accounts.conf`, which needs no restart:",
                 "FILE",
                 "SECRETS",
                 origins);
         text.add(
                 directory == null
-                        ? "\nImport again with `--secrets DIR` to have them written.\n"
-                        : "\nThey are in " + Messages.quote(directory) + ". Copy them to each host first.\n");
+                        ? "\nTo write these files, run this command again with `--secrets DIR`.\n"
+                        : "\nThe files are in " + Messages.quote(directory)
+                                + ". Copy them to each host before you deploy.\n");
     }
 
     private void addVariables(SecretFiles secrets) {
         var existing = new TreeMap<>(secrets.existingVariables());
         existing.replaceAll((name, position) -> Messages.sanitizeSentence(position));
-        addTable("The servers read these variables of their environment, as now:", "VARIABLE", "USED IN", existing);
+        addTable("Servers still need these environment variables:", "VARIABLE", "USED IN", existing);
 
         var missing = new TreeMap<>(secrets.missingVariables());
         missing.replaceAll((name, position) -> position.isEmpty()
-                ? "the addresses with user and password; copy the example from the compiled file"
-                : "that of " + Messages.sanitizeSentence(position));
+                ? "the URLs with user and password; the compiled file has an example"
+                : "the value at " + Messages.sanitizeSentence(position));
         addTable(
-                "The topology holds no secrets. Set these variables for the server processes, which read them only when"
-                        + " they start:",
+                "Secrets are not stored in the topology. Set these environment variables for the servers, which read them only at startup:",
                 "VARIABLE",
                 "VALUE",
                 missing);
@@ -111,13 +108,14 @@ public final class ImportText {
 
     private void addDifferences(Collection<Difference> differences, String source, int serverCount) {
         if (differences.isEmpty()) {
-            text.add("\nThe compiled configurations mean the same as " + source + ".\n");
+            text.add("\nThe compiled configurations are equivalent to " + source + ".\n");
             return;
         }
         text.add("\nThe compiled configurations differ from " + source + ":\n\n");
         for (Difference difference : differences) {
             long otherPositions = difference.positions().stream().distinct().count() - 1;
-            String others = otherPositions == 0 ? "" : " (and " + otherPositions + " more places)";
+            String others =
+                    otherPositions == 0 ? "" : " (and " + Messages.formatCount(otherPositions, "more place") + ")";
             text.addLine(
                     "%s: %s%s",
                     Messages.sanitizeSentence(difference.positions().get(0)),
@@ -155,45 +153,43 @@ public final class ImportText {
     private static String suggestFix(Difference difference, int serverCount) {
         SettingChange change = difference.change();
         if (isChangeOf(change, "cluster.name", SettingChange.How.ADDED)) {
-            return "Without a name, nats-server makes one up. Write the name that you want as `cluster.name`.";
+            return "Set `cluster.name` to the name that you want. Without one, nats-server generates a name.";
         }
         if (isChangeOf(change, "cluster.listen", SettingChange.How.ADDED)) {
-            return "Nothing to do: with the compiled configuration, the server also listens for routes, so that you"
-                    + " can add servers.";
+            return "No action needed. The compiled configuration also listens for routes, so that you can add servers later.";
         }
         if (isChangeOf(change, "cluster.routes", SettingChange.How.CHANGED)) {
-            return "Nothing to do if the old routes lead to all servers. The compiled configuration names each server.";
+            return "No action needed if the old routes reach all servers. The compiled configuration lists each server.";
         }
         if (isChangeOf(change, "cluster.routes", SettingChange.How.ADDED)) {
-            return "The files name no routes. Start servers with the compiled configurations without `--routes`.";
+            return "Remove `--routes` from the command line of the servers. The compiled configurations contain the routes.";
         }
         if (VARIABLE_REFERENCE.matcher(change.before()).matches()) {
-            return "Set this variable for `stretchc import` too: the topology needs the value.";
+            return "Set this environment variable, and import again. The topology needs its value.";
         }
         String topLevelKey = change.name().replaceFirst("\\..*", "");
         return switch (topLevelKey) {
             case "operator", "resolver", "resolver_preload", "resolver_tls", "include", "system_account" ->
-                "Put it into the file that `operator.include` names.";
+                "Move the setting to the file that `operator.include` names.";
             case "accounts", "authorization", "no_auth_user" ->
-                "Keep all accounts in a file of your own, and name it in `operator.include`.";
+                "Keep all accounts in a separate file, and name it in `operator.include`.";
             case "cluster", "tls", "gateway", "leafnodes", "websocket" ->
                 suggestFixForClusterWideSetting(difference, serverCount);
             default ->
                 change.how() == SettingChange.How.REMOVED
-                        ? "Check `--server-version`: settings that the release does not know are left out."
-                        : "Write the value that you want into the topology.";
+                        ? "Check `--server-version`: settings that this version does not support are omitted."
+                        : "Set the value that you want in the topology.";
         };
     }
 
     private static String suggestFixForClusterWideSetting(Difference difference, int serverCount) {
         if (difference.positions().size() < serverCount) {
-            return "Give all servers the same setting; the topology has one for the cluster.";
+            return "Use one value on all servers. A topology sets it for the entire cluster.";
         }
         if (serverCount == 1 && difference.change().name().startsWith("cluster")) {
-            return "A server alone gets no cluster. Import the files of all servers together; if they share one, copy it"
-                    + " for each, with its `server_name`.";
+            return "Import the files of all servers together; a single server is compiled without a cluster. If they share one file, copy it for each server and set `server_name`.";
         }
-        return "The topology has no key for this setting.";
+        return "A topology cannot declare this setting.";
     }
 
     private static boolean isChangeOf(SettingChange change, String setting, SettingChange.How kind) {

@@ -107,8 +107,8 @@ public final class ConfFiles {
             if (!wanted.equals(server.cluster())) {
                 String subject = server.isReported() ? server.name() : server.file();
                 String membership =
-                        server.cluster() == null ? "no cluster" : "the cluster " + Messages.quote(server.cluster());
-                console.say("skipped " + subject + ": this server is in " + membership + ".");
+                        server.cluster() == null ? "no cluster" : "cluster " + Messages.quote(server.cluster());
+                console.say("Skipped " + subject + ": the server belongs to " + membership + ".");
             }
         }
         return servers.stream().filter(s -> wanted.equals(s.cluster())).toList();
@@ -127,7 +127,8 @@ public final class ConfFiles {
         reportUnusableIncludes();
         List<ServerConf> servers = dropFragments(names);
         if (servers.isEmpty()) {
-            throw new ConfException(names.get(0), "there is no configuration of a nats-server here; name its file.");
+            throw new ConfException(
+                    names.get(0), "no nats-server configuration found\n\nPass the configuration file itself.");
         }
         // One configuration may stand for several servers, as in a StatefulSet.
         List<ServerConf> chosen =
@@ -145,7 +146,7 @@ public final class ConfFiles {
                     readFile(file, reader, Origin.FOUND_IN_DIRECTORY);
                 }
             } catch (ConfException e) {
-                console.say("skipped " + e.getMessage());
+                console.say("Skipped " + Messages.toOneLine(String.valueOf(e.getMessage())));
             }
         }
     }
@@ -154,8 +155,8 @@ public final class ConfFiles {
         readers.stream()
                 .flatMap(reader -> reader.missingIncludes().stream())
                 .distinct()
-                .forEach(file -> console.say("The included file " + Messages.quote(file)
-                        + " is not here, so nothing is known of its settings."));
+                .forEach(file -> console.say("Warning: the included file " + Messages.quote(file)
+                        + " was not found, so its settings are ignored."));
         readers.stream()
                 .flatMap(reader -> reader.unreadableVariables().stream())
                 .map(UnreadableVariable::describe)
@@ -173,7 +174,7 @@ public final class ConfFiles {
             if (isOnlyFile || running.contains(file)) {
                 servers.add(conf);
             } else {
-                console.say("skipped " + file + ": no server runs with it, and none includes it.");
+                console.say("Skipped " + file + ": it is not a server configuration, and none includes it.");
             }
         });
         return servers;
@@ -186,10 +187,10 @@ public final class ConfFiles {
             String otherFile = fileByName.putIfAbsent(server.name(), server.file());
             if (otherFile != null) {
                 String problem = otherFile.equals(server.file())
-                        ? " runs twice with this configuration; give each its own `server_name`."
-                        : " has another configuration in " + Messages.quote(otherFile)
-                                + "; name only the files of the servers that run.";
-                throw new ConfException(server.file(), "the server " + Messages.quote(server.name()) + problem);
+                        ? " is deployed twice with this configuration\n\nGive each server its own `server_name`."
+                        : " is also configured in " + Messages.quote(otherFile)
+                                + "\n\nPass only the files of the servers that are in use.";
+                throw new ConfException(server.file(), "server " + Messages.quote(server.name()) + problem);
             }
         }
     }
@@ -198,7 +199,7 @@ public final class ConfFiles {
     private void readFile(String file, ConfReader reader, Origin origin) throws ConfException {
         String text = readText(file);
         if (origin == Origin.NAMED_BY_USER && text.isBlank()) {
-            throw new ConfException(file, "the file is empty. Copy it from the host of the server again.");
+            throw new ConfException(file, "the file is empty\n\nCopy it from the server's host again.");
         }
         List<DeploymentFile.DeployedServer> deployed = DeploymentFile.findServers(file, text, cluster);
         if (deployed != null) {
@@ -220,8 +221,7 @@ public final class ConfFiles {
             if (DEPLOYMENT_FILE_NAME.matcher(file).matches()) {
                 throw new ConfException(
                         file,
-                        "there is no configuration of a nats-server here. `import` takes ConfigMaps and pods of"
-                                + " Kubernetes, values of the official Helm chart, and compose files.");
+                        "no nats-server configuration found\n\nSupported deployment files are Kubernetes ConfigMaps and pods, values of the official Helm chart, Compose files and systemd units.");
             }
             throw e;
         }
@@ -277,8 +277,8 @@ public final class ConfFiles {
         }
         throw new ConfException(
                 file,
-                "the server " + Messages.quote(server.name()) + " reads " + Messages.quote(path)
-                        + ", which is not here. Put a copy beside this file, and import again.");
+                "cannot find " + Messages.quote(path) + ", the configuration of server " + Messages.quote(server.name())
+                        + "\n\nCopy it next to this file, and run this command again.");
     }
 
     private @Nullable String readInclude(String file) throws ConfException {
@@ -293,12 +293,12 @@ public final class ConfFiles {
             if (encoding != null) {
                 throw new ConfException(
                         file,
-                        "the file is saved as " + encoding + ", which nats-server cannot read. Save it as UTF-8 without"
-                                + " a byte-order mark (BOM), and import again.");
+                        "nats-server cannot read files encoded as " + encoding
+                                + "\n\nSave the file as UTF-8 without a byte-order mark (BOM), and run this command again.");
             }
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (InputFile.UnreadableException e) {
-            throw new ConfException(file, "the file cannot be read: " + e.reason() + ".");
+            throw new ConfException(file, "cannot read the file: " + e.reason());
         }
     }
 
@@ -320,7 +320,7 @@ public final class ConfFiles {
         try {
             return InputFile.path(file);
         } catch (InputFile.UnreadableException e) {
-            throw new ConfException(file, "the file cannot be read: " + e.reason() + ".");
+            throw new ConfException(file, "cannot read the file: " + e.reason());
         }
     }
 
@@ -333,8 +333,7 @@ public final class ConfFiles {
         for (String file : listCandidates(directory)) {
             Matcher standby = STANDBY_FILE.matcher(file);
             if (standby.find()) {
-                console.say("skipped " + file
-                        + ": its server runs only after a loss; the topology declares it under `"
+                console.say("Skipped " + file + ": it configures a standby server. Declare standby servers under `"
                         + standby.group(1).replace('-', '_') + "`.");
             } else {
                 files.add(file);
@@ -353,7 +352,7 @@ public final class ConfFiles {
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new ConfException(directory.toString(), "the directory cannot be read; check its permissions.");
+            throw new ConfException(directory.toString(), "cannot read the directory\n\nCheck its permissions.");
         }
     }
 }

@@ -74,8 +74,8 @@ public record ImportRun(Console console) {
         }
         if (observed != null && files.isEmpty()) {
             ReportedServers.findUnreported(observed)
-                    .forEach(s -> console.say("skipped " + Messages.sanitize(s)
-                            + ": it reports no settings, most likely because it does not run."));
+                    .forEach(s -> console.say("Skipped server " + Messages.sanitize(s)
+                            + ": it reported no settings, and is probably down."));
         }
         try {
             List<ServerConf> servers = files.isEmpty() && observed != null
@@ -85,16 +85,16 @@ public record ImportRun(Console console) {
             if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
                 return console.fail(
                         ExitCode.USAGE,
-                        "the servers belong to the clusters " + Messages.quoteAll(clusters)
-                                + "; name one of them with --cluster.");
+                        "cannot tell which cluster to import\n\nClusters found: " + Messages.quoteAll(clusters)
+                                + ". Select one with --cluster.");
             }
             if (clusters.isEmpty() && servers.size() > 1 && servers.stream().noneMatch(ServerConf::isClustered)) {
                 return console.fail(
                         ExitCode.USAGE,
-                        "the servers "
+                        "the servers are not clustered: "
                                 + Messages.quoteAll(
                                         servers.stream().map(ServerConf::name).toList())
-                                + " are in no cluster, so each has a topology of its own; import one file at a time.");
+                                + "\n\nEach standalone server needs its own topology. Import one file at a time.");
             }
             if (observed != null) {
                 ReportedServers.describeDifferences(servers, observed).forEach(console::say);
@@ -147,7 +147,7 @@ public record ImportRun(Console console) {
         } else {
             try {
                 Files.writeString(Path.of(output), imported.text(), StandardOpenOption.CREATE_NEW);
-                console.say("wrote " + output + "; next: stretchc validate " + output);
+                console.say("Wrote " + output + ". Next: stretchc validate " + output);
             } catch (IOException | InvalidPathException e) {
                 throw CommandExitException.cannotWrite(output, e);
             }
@@ -160,7 +160,7 @@ public record ImportRun(Console console) {
             console.err()
                     .print(DiagnosticReporter.render(
                             List.of(loaded), DiagnosticReporter.Format.text, console.messageScreen()));
-            console.say("Correct these errors in the topology first.");
+            console.say("Fix these errors in the topology before you compile it.");
             return ExitCode.DIFFERENT;
         }
         var compiler = new ConfigCompiler(Resources.templates());

@@ -28,8 +28,7 @@ public final class ReportedServers {
         if (servers.isEmpty()) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot contains no settings of servers. Run `stretchc observe` again with this"
-                            + " version, or also name the configuration files of the servers.");
+                    "the snapshot contains no server settings\n\nPass the configuration files of the servers too, or take a new snapshot with `stretchc observe -o FILE`.");
         }
         return servers;
     }
@@ -65,9 +64,9 @@ public final class ReportedServers {
                     reported, file.get().settings());
             if (!settings.isEmpty()) {
                 messages.add(
-                        Messages.quote(reported.name()) + " runs with another value of " + Messages.quoteAll(settings)
-                                + " than " + file.get().file()
-                                + " has. Its command line may set it; or it reads another file.");
+                        "Warning: server " + Messages.quote(reported.name()) + " runs with settings that differ from "
+                                + file.get().file() + ": " + Messages.quoteAll(settings)
+                                + ". Its command line may override them, or it may use another file.");
             }
         }
         return messages;
