@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc graph}: draws a topology as a diagram. */
 @Command(
         name = "graph",
-        description = "Draw the sites, servers, placements, leaf clusters and gateways of a topology.",
+        description = "Draw a diagram of a topology: sites, servers, placements, leaf clusters and gateways.",
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc graph topologies/stretch.yaml   # for a mermaid block in Markdown",
@@ -29,7 +29,7 @@ final class GraphCommand extends AbstractCommand {
     @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
     private String topologyFile;
 
-    @Option(names = "--format", paramLabel = "F", description = "mermaid or svg (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: mermaid (default) or svg.")
     private Format format = Format.mermaid;
 
     @Override

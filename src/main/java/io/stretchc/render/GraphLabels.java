@@ -75,7 +75,7 @@ final class GraphLabels {
         if (topology.source().streams().stream().allMatch(stream -> stream.placement() != null)) {
             return Optional.empty();
         }
-        return Optional.of("anywhere: " + listStreams(topology, null));
+        return Optional.of("no placement: " + listStreams(topology, null));
     }
 
     private static String listStreams(ResolvedTopology topology, @Nullable PlacementName placement) {
@@ -83,7 +83,7 @@ final class GraphLabels {
                 .filter(stream -> Objects.equals(placement, stream.placement()))
                 .map(stream -> stream.name() + " R" + stream.replicas())
                 .toList();
-        return streams.isEmpty() ? "no stream" : Messages.joinAbbreviated(streams, MAX_STREAMS, MAX_STREAMS);
+        return streams.isEmpty() ? "no streams" : Messages.joinAbbreviated(streams, MAX_STREAMS, MAX_STREAMS);
     }
 
     /** Returns the other clusters that gateways connect to. */

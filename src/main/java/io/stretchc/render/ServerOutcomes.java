@@ -217,7 +217,7 @@ final class ServerOutcomes {
         if (side == Side.SUBJECT && !plan.scenario().subject().isEmpty()) {
             return plan.scenario().subject();
         }
-        return plan.scenario().site() != null ? "all other sites" : "servers";
+        return plan.scenario().site() != null ? "other sites" : "servers";
     }
 
     /** Without a known role, the name means the original server and not its stand-in. */

@@ -94,15 +94,14 @@ final class SiteDiagrams {
                 ? ""
                 : server.role().title() + ", ";
         boolean wasUnreachable = server.before() == State.UNREACHABLE;
-        String formerState = wasUnreachable ? "no answer, " : "";
+        String formerState = wasUnreachable ? "down, " : "";
         String outcome = switch (server.after()) {
-            case RUNNING ->
-                server.replicas() == 0 ? "runs" : "runs, has " + Messages.formatCount(server.replicas(), "copy");
-            case UNREACHABLE -> "no answer";
-            case MUST_NOT_RUN -> "must not answer";
-            case STARTED -> wasUnreachable ? "comes back" : "new";
-            case REMOVED -> formerState + "is removed";
-            case STOPPED -> server.before() == null ? "runs for a while" : formerState + "is stopped";
+            case RUNNING -> server.replicas() == 0 ? "up" : "up, " + Messages.formatCount(server.replicas(), "replica");
+            case UNREACHABLE -> "unreachable";
+            case MUST_NOT_RUN -> "must be down";
+            case STARTED -> wasUnreachable ? "rejoins" : "new";
+            case REMOVED -> formerState + "removed";
+            case STOPPED -> server.before() == null ? "temporary" : formerState + "stopped";
         };
         return role + outcome;
     }

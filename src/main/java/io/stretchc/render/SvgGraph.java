@@ -56,7 +56,7 @@ public final class SvgGraph {
 
     public static String render(ResolvedTopology topology) {
         List<String> gatewayLabels = GraphLabels.gatewayRemotes(topology).stream()
-                .map(remote -> "cluster " + remote.name() + ", by gateway")
+                .map(remote -> "cluster " + remote.name() + " (gateway)")
                 .toList();
         List<String> leafLabels = topology.leafClusters().stream()
                 .map(GraphLabels::leafClusterLabel)
@@ -67,7 +67,7 @@ public final class SvgGraph {
         graph.drawCluster();
         graph.drawConnectedClusters(leafLabels, Position.BELOW);
         graph.drawPlacements();
-        String title = escape("The cluster " + topology.backbone().name());
+        String title = escape("Cluster " + topology.backbone().name());
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 %1$d %2$d" width="%1$d" height="%2$d">
                 <title>%3$s</title>
@@ -127,10 +127,14 @@ public final class SvgGraph {
                     .collect(Collectors.joining(", "));
             String tags = String.join(", ", GraphLabels.distinguishingTags(topology, site, server));
             y = drawServerBox(
-                    "", x, y, server.name().text(), List.of(tags, placements.isEmpty() ? "" : "takes " + placements));
+                    "",
+                    x,
+                    y,
+                    server.name().text(),
+                    List.of(tags, placements.isEmpty() ? "" : "placements: " + placements));
         }
         for (GraphLabels.StandbyLabel standby : GraphLabels.standbyLabels(topology, site)) {
-            y = drawServerBox("ready", x, y, "", List.of("ready: " + standby.role(), standby.servers()));
+            y = drawServerBox("ready", x, y, "", List.of("standby: " + standby.role(), standby.servers()));
         }
         int bottom = y + 2;
         body.insert(frameOffset, rectangle("site", x, top, COLUMN_WIDTH, bottom - top));
