@@ -5,6 +5,7 @@ import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.plan.ChangePlanner;
@@ -18,7 +19,6 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.render.DiffBaseline;
 import io.stretchc.render.JsonDiff;
@@ -35,9 +35,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drift",
         description = {
-            "Show in what a live cluster differs from its topology: servers, their configurations and"
-                    + " tags, and streams.",
-            "Changes nothing. Ends with 3 if anything differs, for a nightly job. Finds the login like" + " `observe`."
+            "Compare a live cluster with its topology: servers, configurations, tags and streams.",
+            "Makes no changes. Exits with code 3 if there is drift, so it can run as a scheduled job."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc drift topologies/stretch.yaml")
@@ -46,7 +45,7 @@ final class DriftCommand extends AbstractCommand {
     @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
     private String topologyFile;
 
-    @Option(names = "--format", paramLabel = "F", description = "text, markdown or json.")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text (default), markdown or json.")
     private ReportFormat format = ReportFormat.text;
 
     @Mixin
@@ -60,8 +59,9 @@ final class DriftCommand extends AbstractCommand {
 
     private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
         if (!snapshot.partiallyObservedServers().isEmpty()) {
-            throw QueryFault.lost(ReachabilityText.describePartiallyObserved(snapshot.partiallyObservedServers())
-                    + " So it is unknown what differs. Look again, best on a machine near the servers.");
+            throw QueryFault.lost("cannot check for drift: the state of the cluster is incomplete\n\n"
+                    + ReachabilityText.describePartiallyObserved(snapshot.partiallyObservedServers())
+                    + "\n\nRun this command again, preferably on a machine close to the servers.");
         }
         LiveTopology current = declared.withCurrentNames(snapshot);
         ResolvedTopology desired = current.topology();
@@ -80,14 +80,15 @@ final class DriftCommand extends AbstractCommand {
                 .withoutUnreachable(unreachable);
         console.print(
                 switch (format) {
-                    case text -> TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, console.screen());
-                    case markdown -> MarkdownDiff.render(diff, DiffBaseline.LIVE_CLUSTER, topologyFile);
-                    case json -> JsonDiff.render(diff);
+                    case text -> TextDiff.render(diff, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, console.screen());
+                    case markdown ->
+                        MarkdownDiff.render(diff, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, topologyFile);
+                    case json -> JsonDiff.render(diff, ChangeReview.NONE);
                 });
 
         String clusterArguments = source.clusterArguments(topologyFile);
         if (!unreachable.isEmpty()) {
-            console.say("What to do about " + Messages.quoteAll(unreachable) + ": stretchc status " + clusterArguments);
+            console.say("To diagnose the unreachable servers, run: stretchc status " + clusterArguments);
             return ExitCode.DIFFERENT;
         }
         Optional<String> advice = current.findFailbackAdvice(snapshot, clusterArguments)
@@ -95,7 +96,7 @@ final class DriftCommand extends AbstractCommand {
         if (advice.isPresent()) {
             console.say(advice.get());
         } else if (diff.hasDifferences() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
-            console.say("To change the cluster to the topology: stretchc plan " + clusterArguments);
+            console.say("To correct the drift, run: stretchc plan " + clusterArguments);
         }
         return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
     }

@@ -37,10 +37,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "simulate",
         description = {
-            "Show which losses of sites and servers the meta group, the streams and the consumers"
-                    + " survive, and the way back where they do not.",
-            "Uses the topology alone, with the worst placement that it allows; or where streams really"
-                    + " are, with --snapshot or --live."
+            "Show which site and server failures the cluster tolerates, and how it recovers from the others.",
+            "Assumes the worst replica placement that the topology allows. Use --live or --snapshot for the actual placement of streams and consumers."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -58,36 +56,34 @@ final class SimulateCommand extends AbstractCommand {
             names = "--lose",
             paramLabel = "X[,X...]",
             hideParamSyntax = true,
-            description = "Explain the loss of these sites and servers together; may be repeated for further cases.")
+            description =
+                    "Show in detail the simultaneous loss of these sites and servers. Repeat the option for more cases.")
     private List<String> explainedLosses = List.of();
 
     @Option(
             names = "--failures",
             paramLabel = "K",
-            description = "Try the loss of any 1 to K servers at once (default: ${DEFAULT-VALUE}).")
+            description = "Simulate every combination of up to K failed servers (default: ${DEFAULT-VALUE}).")
     private int maxFailures = 2;
 
     @Option(
             names = "--snapshot",
             paramLabel = "FILE",
-            description = "Take the places of streams and consumers from a snapshot of `observe`.")
+            description = "Read the placement of streams and consumers from a snapshot from `observe`.")
     private @Nullable String snapshotFile;
 
-    @Option(
-            names = "--live",
-            description = "Take the places of streams and consumers from the live cluster. Finds the login like"
-                    + " `observe`.")
+    @Option(names = "--live", description = "Read the placement of streams and consumers from the live cluster.")
     private boolean observesLive;
 
     @Option(
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "Assume this nats-server release (default: the one that the snapshot or live cluster shows,"
-                    + " else the declared one).")
+            description =
+                    "Simulate this nats-server version (default: the observed version, or else the declared one).")
     private @Nullable ServerVersion version;
 
-    @Option(names = "--format", paramLabel = "F", description = "text, markdown or json.")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text (default), markdown or json.")
     private ReportFormat format = ReportFormat.text;
 
     @Mixin
@@ -97,9 +93,7 @@ final class SimulateCommand extends AbstractCommand {
     ExitCode run(Console console) throws QueryFault, CredentialsException {
         OptionChecks.requireAtLeast("--failures", maxFailures, 0);
         if (observesLive && snapshotFile != null) {
-            throw new UsageException(
-                    "--live and --snapshot cannot be used together: one observes a live cluster, the other reads a"
-                            + " file.");
+            throw new UsageException("--live and --snapshot cannot be used together");
         }
         LiveTopology loaded = LiveTopology.loadFor(version, topologyFile, console);
         ClusterSnapshot snapshot = findSnapshot(console, loaded);
@@ -111,13 +105,16 @@ final class SimulateCommand extends AbstractCommand {
                 : loaded.withCurrentNames(snapshot).topology();
         int servers = topology.backbone().servers().size();
         if (!ServerFailures.isFeasible(servers, maxFailures)) {
-            throw new UsageException("--failures " + maxFailures + " of " + servers + " servers are more than "
-                    + ServerFailures.MAX_COMBINATIONS + " cases; use a smaller number.");
+            throw new UsageException(
+                    Messages.format("""
+                    --failures %s is too large for %s servers
+
+                    It gives more than %s combinations. Use a smaller number.""", maxFailures, servers, Messages.formatNumber(ServerFailures.MAX_COMBINATIONS)));
         }
         List<RaftGroup> groups =
                 snapshot == null ? RaftGroups.declared(topology) : RaftGroups.observed(snapshot, topology);
         var recovery = new RecoveryForecast(topology, new Plan.Source(topologyFile, loaded.hash()), snapshot);
-        console.waits("the losses are tried");
+        console.showActivity("Simulating failures");
         List<LossCase> losses = explainedLosses.stream()
                 .map(names -> parseLoss(topology, names))
                 .toList();
@@ -162,7 +159,7 @@ final class SimulateCommand extends AbstractCommand {
                 servers.add(new ServerName(name));
             } else {
                 throw new UsageException(Messages.format(
-                        "--lose: the topology has no site or server `%s`; it has %s and %s.",
+                        "--lose: unknown site or server `%s`\n\nThe topology has the sites %s and the servers %s.",
                         name, allSites, allServers));
             }
         }

@@ -1,5 +1,9 @@
 package io.stretchc.render;
 
+import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.LifecycleChange;
+import io.stretchc.change.diff.PermissionChange;
+import io.stretchc.change.diff.PermissionComparison;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
@@ -10,8 +14,10 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -22,6 +28,8 @@ import java.util.stream.Collectors;
 /** The texts that the renderers of a {@link TopologyDiff} share. Values that users chose are in backticks. */
 final class DiffDescriptions {
     private static final int MAX_LISTED = 6;
+    private static final int MAX_COMMAND_LENGTH = 1000;
+    private static final String NOT_SET = "not set";
 
     /** The effects that need an action, the most disruptive first. */
     private static final List<Effect> EFFECT_ORDER =
@@ -32,53 +40,57 @@ final class DiffDescriptions {
     /** Servers that need the same action for the same reasons. */
     record ServerRow(Effect effect, List<ServerName> servers, List<String> reasons) {}
 
-    /** Streams of one account that change in the same way. */
-    record StreamRow(String account, List<String> streams, String change) {
-        /** Names the streams and their account. Of many streams, only the first three are named. */
+    /** Streams that change in the same way, each as {@code ACCOUNT/STREAM}. */
+    record StreamRow(List<String> streams, List<String> changes) {
+        /** Names the streams. Of many streams, only the first three are named. */
         String title(UnaryOperator<String> escape) {
-            return Messages.joinAbbreviated(streams.stream().map(escape).toList(), MAX_LISTED, 3) + " of "
-                    + escape.apply(account);
+            return Messages.joinAbbreviated(streams.stream().map(escape).toList(), MAX_LISTED, 3);
         }
     }
 
     static String describeNoChange(DiffBaseline baseline) {
         return switch (baseline) {
             case LIVE_CLUSTER -> "The cluster matches the topology.";
-            case OTHER_TOPOLOGY -> "Nothing changes for servers, streams and accounts.";
+            case OTHER_TOPOLOGY -> "No changes to servers, accounts or streams.";
         };
     }
 
-    /** Returns a sentence with the number of servers for each effect. */
-    static String summarizeServers(TopologyDiff diff) {
+    /** Returns one sentence for each kind of object that changes, and always one for the servers. */
+    static String summarize(TopologyDiff diff) {
+        var sentences = new ArrayList<String>();
         List<Effect> effects = diff.servers().stream().map(ServerChange::effect).toList();
-        return "Servers: " + listCounts(effects, DiffDescriptions::labelOf) + ".";
+        sentences.add("Servers: " + listCounts(effects, DiffDescriptions::labelOf) + ".");
+        List<StreamChange.Kind> kinds =
+                diff.streams().stream().map(StreamChange::kind).toList();
+        if (!kinds.isEmpty()) {
+            sentences.add("Streams: " + listCounts(kinds, DiffDescriptions::labelOf) + ".");
+        }
+        int permissions = diff.accounts().stream()
+                .mapToInt(accounts -> accounts.permissions().size())
+                .sum();
+        if (permissions > 0) {
+            sentences.add("Permissions: " + Messages.formatCount(permissions, "change") + ".");
+        }
+        if (!diff.lifecycle().isEmpty()) {
+            sentences.add("Lifecycle: " + Messages.formatCount(diff.lifecycle().size(), "change") + ".");
+        }
+        return String.join(" ", sentences);
     }
 
     private static String labelOf(Effect effect) {
         return switch (effect) {
             case NONE -> "unchanged";
-            case RELOAD -> "to reload";
-            case RESTART -> "to restart";
-            case IMPOSSIBLE -> "that cannot take the change";
-            case RENAMED, NEW, GONE -> effect.title();
+            case IMPOSSIBLE -> "that cannot be changed";
+            case RELOAD, RESTART, RENAMED, NEW, GONE -> "to " + effect.title();
         };
     }
 
     private static String labelOf(StreamChange.Kind kind) {
         return switch (kind) {
-            case NEW -> "new";
-            case CHANGED -> "changed";
-            case GONE -> "no longer declared";
+            case NEW -> "to add";
+            case CHANGED -> "to change";
+            case GONE -> "no longer managed";
         };
-    }
-
-    /**
-     * Returns a sentence with the number of streams for each kind of change, after a space; empty if no stream changes.
-     */
-    static String summarizeStreams(TopologyDiff diff) {
-        List<StreamChange.Kind> kinds =
-                diff.streams().stream().map(StreamChange::kind).toList();
-        return kinds.isEmpty() ? "" : " Streams: " + listCounts(kinds, DiffDescriptions::labelOf) + ".";
     }
 
     /** Lists how often each constant occurs, in the order of their declaration. */
@@ -88,6 +100,14 @@ final class DiffDescriptions {
         return counts.entrySet().stream()
                 .map(entry -> entry.getValue() + " " + label.apply(entry.getKey()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Says which acknowledgements no longer count, or returns empty if all do. */
+    static Optional<String> describeUnmatchedIds(ChangeReview review) {
+        List<String> ids = review.unmatchedIds();
+        return ids.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                No finding matches %s. An acknowledgement expires when its finding or the base topology
+                changes.""", ids));
     }
 
     /** Returns the servers that need an action, grouped by effect and reasons, the most disruptive effect first. */
@@ -127,8 +147,9 @@ final class DiffDescriptions {
 
     private static List<String> listReasons(ServerChange server, TopologyDiff diff) {
         if (server.former() != null) {
-            return List.of("was probably " + Messages.quote(server.former().name()) + ": "
-                    + server.former().reason());
+            return List.of(
+                    "probably renamed from " + Messages.quote(server.former().name()) + " ("
+                            + server.former().reason() + ")");
         }
         var reasons = new ArrayList<String>();
         server.decidingSettings().forEach(setting -> reasons.add(describeSetting(setting)));
@@ -143,7 +164,7 @@ final class DiffDescriptions {
                     .distinct()
                     .forEach(reasons::add);
         } else if (server.effect() == Effect.RELOAD && !accountSettings.isEmpty()) {
-            reasons.add("the accounts");
+            reasons.add("account settings change");
         }
         return truncate(reasons, MAX_LISTED, "setting");
     }
@@ -153,28 +174,111 @@ final class DiffDescriptions {
         return setting.change().describe() + " (" + setting.verdict().basis() + ")";
     }
 
-    /** Returns the streams that change, grouped by account and change. */
-    static List<StreamRow> streamRows(TopologyDiff diff) {
-        Function<StreamChange, Object> key =
-                s -> List.of(s.account(), s.kind(), s.replicas(), s.leaving(), s.settings(), s.observed());
-        return Grouping.byKey(diff.streams(), key).stream()
-                .map(streams -> new StreamRow(
-                        streams.get(0).account(),
-                        streams.stream().map(StreamChange::name).toList(),
-                        describeStreams(streams)))
+    /** Returns a sentence about the standby servers, or empty if their configurations do not change. */
+    static Optional<String> describeStandbys(TopologyDiff diff) {
+        return diff.changedStandbys() == 0
+                ? Optional.empty()
+                : Optional.of(Messages.format("""
+                %s standby [configuration changes|configurations change]. Arbiters, stand-ins and replacements run only
+                after a failure, so this needs no restart.""", diff.changedStandbys()));
+    }
+
+    /** Describes the changed settings of accounts, without those that {@link #permissionCells} shows with values. */
+    static List<String> describeAccountSettings(TopologyDiff.Accounts accounts) {
+        return accounts.settings().stream()
+                .map(ClassifiedChange::change)
+                .filter(change -> accounts.permissions().isEmpty() || !PermissionComparison.covers(change))
+                .map(SettingChange::describe)
                 .toList();
     }
 
-    private static String describeStreams(List<StreamChange> streams) {
+    /** Returns a row for each changed permission: whom it applies to, the rule, and its old and new value. */
+    static List<List<String>> permissionCells(TopologyDiff diff) {
+        var rows = new ArrayList<List<String>>();
+        for (TopologyDiff.Accounts accounts : diff.accounts()) {
+            String cluster = accounts.cluster().equals(diff.cluster())
+                    ? ""
+                    : " in cluster " + Messages.quote(accounts.cluster());
+            for (PermissionChange change : accounts.permissions()) {
+                String user = change.user() == null ? "account " : "user " + Messages.quote(change.user()) + " of ";
+                rows.add(List.of(
+                        user + Messages.quote(change.account()) + cluster,
+                        Messages.quote(change.rule()),
+                        listPermission(change.before(), change.after()),
+                        listPermission(change.after(), change.before())));
+            }
+        }
+        return rows;
+    }
+
+    /** Of a long list, only the values that the other side lacks are shown, so that they cannot be cut off. */
+    private static String listPermission(List<String> values, List<String> otherValues) {
+        if (values.isEmpty()) {
+            return NOT_SET;
+        }
+        List<String> differing =
+                values.stream().filter(value -> !otherValues.contains(value)).toList();
+        int unchanged = values.size() - differing.size();
+        if (values.size() <= MAX_LISTED || unchanged == 0) {
+            return Messages.quoteAll(values);
+        }
+        return (differing.isEmpty() ? "" : Messages.quoteAll(differing) + ", plus ") + unchanged + " unchanged";
+    }
+
+    /** Returns the old and the new value of each changed key of {@code lifecycle}, as the lines of a diff. */
+    static List<String> lifecycleLines(TopologyDiff diff) {
+        var lines = new ArrayList<String>();
+        for (LifecycleChange change : diff.lifecycle()) {
+            lines.add("- " + change.key() + ": " + formatCommand(change.before()));
+            lines.add("+ " + change.key() + ": " + formatCommand(change.after()));
+        }
+        return lines;
+    }
+
+    private static String formatCommand(List<String> command) {
+        String line = command.stream()
+                .map(word -> word.matches("[^\\s\"\\\\]+") ? word : Messages.quoteAsJson(word))
+                .collect(Collectors.joining(" "));
+        return command.isEmpty() ? "(" + NOT_SET + ")" : Messages.truncate(line, MAX_COMMAND_LENGTH);
+    }
+
+    /** Returns the streams that change, grouped by their change. */
+    static List<StreamRow> streamRows(TopologyDiff diff) {
+        Function<StreamChange, Object> key = s -> Arrays.asList(
+                s.kind(), s.replicas(), s.leaving(), s.move(), s.settings(), s.observed(), s.definition());
+        return Grouping.byKey(diff.streams(), key).stream()
+                .map(streams ->
+                        new StreamRow(streams.stream().map(StreamChange::path).toList(), describeStreams(streams)))
+                .toList();
+    }
+
+    private static List<String> describeStreams(List<StreamChange> streams) {
         StreamChange first = streams.get(0);
         return switch (first.kind()) {
-            case NEW -> "new, with " + Messages.formatCount(first.replicas().after(), "replica");
-            case GONE -> "no longer declared; it stays until a person deletes it";
+            case NEW -> describeNewStream(first);
+            case GONE -> List.of("removed from the topology, but not deleted; to delete it, run `nats stream rm`");
             case CHANGED -> describeChangedStreams(streams);
         };
     }
 
-    private static String describeChangedStreams(List<StreamChange> streams) {
+    private static List<String> describeNewStream(StreamChange stream) {
+        StreamChange.Definition definition = Objects.requireNonNull(stream.definition());
+        var parts = new ArrayList<String>();
+        parts.add("new stream with " + Messages.formatCount(stream.replicas().after(), "replica"));
+        if (!definition.subjects().isEmpty()) {
+            parts.add("subjects: " + Messages.quoteAll(definition.subjects()));
+        }
+        if (!definition.origins().isEmpty()) {
+            parts.add("copies messages from: " + Messages.quoteAll(definition.origins()));
+        }
+        String servers = definition.placementTags().isEmpty()
+                ? "any server"
+                : "servers tagged " + Messages.quoteAll(definition.placementTags());
+        parts.add("placement: " + servers + " in " + listSites(definition.sites()));
+        return parts;
+    }
+
+    private static List<String> describeChangedStreams(List<StreamChange> streams) {
         StreamChange first = streams.get(0);
         var parts = new ArrayList<String>();
         if (first.replicas().before() != first.replicas().after()) {
@@ -187,7 +291,7 @@ final class DiffDescriptions {
         }
         parts.addAll(
                 truncate(first.settings().stream().map(SettingChange::describe).toList(), MAX_LISTED, "setting"));
-        return String.join("; ", parts);
+        return parts;
     }
 
     /** Describes where the streams move, and how much is replicated for all of them; empty if nothing moves. */
@@ -198,13 +302,13 @@ final class DiffDescriptions {
             parts.add("moves from " + listSites(first.move().from()) + " to "
                     + listSites(first.move().to()));
         } else if (!first.leaving().isEmpty()) {
-            parts.add("leaves " + listServers(first.leaving()));
+            parts.add("moves off " + listServers(first.leaving()));
         }
         int newReplicas = streams.stream().mapToInt(StreamChange::copies).sum();
         if (newReplicas > 0) {
-            String count = Messages.formatCount(newReplicas, "copy");
+            String count = Messages.formatCount(newReplicas, "new replica");
             long bytes = streams.stream().mapToLong(StreamChange::bytes).sum();
-            parts.add(first.observed() ? count + ", " + ByteSizes.format(bytes) : "up to " + count);
+            parts.add(first.observed() ? count + " (" + ByteSizes.format(bytes) + ")" : "up to " + count);
         }
         return String.join(", ", parts);
     }
@@ -214,7 +318,8 @@ final class DiffDescriptions {
         if (diff.streams().stream().allMatch(stream -> stream.leaving().isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of("No stream moves by itself: `stretchc plan` moves them, after the servers have changed.");
+        return Optional.of(
+                "nats-server does not move streams by itself. The plan moves them after it has changed the servers.");
     }
 
     /** Returns at most {@code limit} texts. If there are more, the last one says how many are omitted. */
@@ -223,8 +328,20 @@ final class DiffDescriptions {
             return texts;
         }
         var shown = new ArrayList<>(texts.subList(0, limit - 1));
-        shown.add("and " + Messages.formatCount(texts.size() - shown.size(), noun) + " more");
+        shown.add("and " + Messages.formatCount(texts.size() - shown.size(), "more " + noun));
         return shown;
+    }
+
+    /** Returns one table row for each detail. Only the first row has the leading cells, which the details share. */
+    static List<List<String>> spread(List<String> leadingCells, List<String> details) {
+        var rows = new ArrayList<List<String>>();
+        for (String detail : details.isEmpty() ? List.of("") : details) {
+            var row = new ArrayList<String>();
+            leadingCells.forEach(cell -> row.add(rows.isEmpty() ? cell : ""));
+            row.add(detail);
+            rows.add(row);
+        }
+        return rows;
     }
 
     static String listServers(List<ServerName> servers) {
@@ -233,6 +350,6 @@ final class DiffDescriptions {
     }
 
     private static String listSites(List<SiteName> sites) {
-        return sites.stream().map(site -> Messages.sanitize(site.text())).collect(Collectors.joining(" and "));
+        return (sites.size() == 1 ? "site " : "sites ") + Messages.quoteAll(sites);
     }
 }

@@ -29,11 +29,11 @@ public final class GithubDiagnostics {
         return text.toString();
     }
 
-    private static String escapeMessage(String text) {
+    static String escapeMessage(String text) {
         return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
     }
 
-    private static String escapeProperty(String text) {
+    static String escapeProperty(String text) {
         return escapeMessage(text).replace(":", "%3A").replace(",", "%2C");
     }
 }

@@ -2,15 +2,20 @@ package io.stretchc.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.LifecycleChange;
+import io.stretchc.change.diff.PermissionChange;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.StreamChange;
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.diff.Warning;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.render.JsonSurvival.LossJson;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +28,21 @@ public final class JsonDiff {
             @JsonProperty("cluster") String cluster,
             @JsonProperty("version") @Nullable ServerVersion version,
             @JsonProperty("different") boolean different,
-            @JsonProperty("warnings") List<?> warnings,
+            @JsonProperty("warnings") List<WarningJson> warnings,
             @JsonProperty("servers") List<ServerJson> servers,
             @JsonProperty("reserves") int standbys,
             @JsonProperty("accounts") List<AccountsJson> accounts,
             @JsonProperty("streams") List<StreamJson> streams,
+            @JsonProperty("lifecycle") List<LifecycleChange> lifecycle,
             @JsonProperty("survival") SurvivalJson survival) {}
+
+    private record WarningJson(
+            @JsonProperty("kind") Warning.Kind kind,
+            @JsonProperty("severity") Warning.Severity severity,
+            @JsonProperty("text") String text,
+            @JsonProperty("id") Optional<String> id,
+            @JsonProperty("acknowledged") Optional<Boolean> acknowledged,
+            @JsonProperty("lines") Optional<List<Integer>> lines) {}
 
     private record ServerJson(
             @JsonProperty("name") ServerName name,
@@ -40,7 +54,8 @@ public final class JsonDiff {
 
     private record AccountsJson(
             @JsonProperty("cluster") String cluster,
-            @JsonProperty("settings") List<ServerSettingJson> settings) {}
+            @JsonProperty("settings") List<ServerSettingJson> settings,
+            @JsonProperty("permissions") List<PermissionChange> permissions) {}
 
     private record SettingJson(
             @JsonProperty("name") String name,
@@ -62,26 +77,42 @@ public final class JsonDiff {
             @JsonProperty("copies") int newReplicas,
             @JsonProperty("bytes") long bytes,
             @JsonProperty("observed") boolean observed,
-            @JsonProperty("settings") List<SettingJson> settings) {}
+            @JsonProperty("settings") List<SettingJson> settings,
+            @JsonProperty("definition") Optional<StreamChange.Definition> definition) {}
 
     private record SurvivalJson(
             @JsonProperty("before") List<LossJson> before,
             @JsonProperty("after") List<LossJson> after) {}
 
-    public static String render(TopologyDiff diff) {
+    public static String render(TopologyDiff diff, ChangeReview review) {
         List<AccountsJson> accounts = diff.accounts().stream()
-                .map(a -> new AccountsJson(a.cluster(), toServerSettings(a.settings())))
+                .map(a -> new AccountsJson(a.cluster(), toServerSettings(a.settings()), a.permissions()))
                 .toList();
         return JsonResult.document(new Document(
                 diff.cluster(),
                 diff.runningVersion(),
                 diff.hasDifferences(),
-                diff.warnings(),
+                diff.warnings().stream()
+                        .sorted(Comparator.comparing(Warning::severity))
+                        .map(warning -> toWarning(warning, review))
+                        .toList(),
                 diff.servers().stream().map(JsonDiff::toServer).toList(),
                 diff.changedStandbys(),
                 accounts,
                 diff.streams().stream().map(JsonDiff::toStream).toList(),
+                diff.lifecycle(),
                 new SurvivalJson(JsonSurvival.toLosses(diff.before()), JsonSurvival.toLosses(diff.after()))));
+    }
+
+    private static WarningJson toWarning(Warning warning, ChangeReview review) {
+        Optional<ChangeReview.Finding> finding = review.find(warning.cause());
+        return new WarningJson(
+                warning.kind(),
+                warning.severity(),
+                warning.text(),
+                finding.map(ChangeReview.Finding::id),
+                finding.map(review::isAcknowledged),
+                finding.map(ChangeReview.Finding::lines));
     }
 
     private static ServerJson toServer(ServerChange server) {
@@ -118,6 +149,7 @@ public final class JsonDiff {
                 stream.copies(),
                 stream.bytes(),
                 stream.observed(),
-                stream.settings().stream().map(JsonDiff::toSetting).toList());
+                stream.settings().stream().map(JsonDiff::toSetting).toList(),
+                Optional.ofNullable(stream.definition()));
     }
 }

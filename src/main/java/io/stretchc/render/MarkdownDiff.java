@@ -1,109 +1,172 @@
 package io.stretchc.render;
 
+import io.stretchc.change.diff.Acknowledgements;
+import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.diff.Warning;
+import io.stretchc.change.diff.WarningCause;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.DiffDescriptions.ServerRow;
 import io.stretchc.render.SurvivalChange.Scope;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Renders the consequences of a topology change as a comment on a pull request. Lists are truncated, because GitHub
- * limits a comment to 65,536 characters.
+ * Renders the consequences of a topology change as a comment on a pull request, the most severe first. Lists are
+ * truncated, because GitHub limits a comment to 65,536 characters.
  */
 public final class MarkdownDiff {
-    private static final int MAX_ROWS = 20;
+    private static final int MAX_FINDINGS = 20;
+    private static final int MAX_ROWS = 40;
+    private static final int MAX_LENGTH = 60_000;
+    private static final String WHERE_ALL_ARE = "`stretchc diff --format json` lists all.";
 
-    private MarkdownDiff() {}
+    private final TopologyDiff diff;
+    private final ChangeReview review;
+    private final String file;
+
+    private MarkdownDiff(TopologyDiff diff, ChangeReview review, String topologyFile) {
+        this.diff = diff;
+        this.review = review;
+        this.file = Messages.escapeControls(topologyFile);
+    }
 
     /**
      * Renders the diff as GitHub-flavoured Markdown.
      *
-     * @param topologyFile the name of the changed topology file, for the commands of the checklist
+     * @param topologyFile the name of the changed topology file, for positions and commands
      */
-    public static String render(TopologyDiff diff, DiffBaseline baseline, String topologyFile) {
+    public static String render(TopologyDiff diff, ChangeReview review, DiffBaseline baseline, String topologyFile) {
         String cluster = Markdown.escapeName(diff.cluster());
         String title = switch (baseline) {
-            case LIVE_CLUSTER -> "How " + cluster + " differs from its topology";
-            case OTHER_TOPOLOGY -> "What this change does to " + cluster;
+            case LIVE_CLUSTER -> "Drift of cluster " + cluster;
+            case OTHER_TOPOLOGY -> "Changes to cluster " + cluster;
         };
-        String body = diff.hasDifferences()
-                ? renderChanges(diff, topologyFile)
-                : DiffDescriptions.describeNoChange(baseline) + "\n" + renderWarnings(diff.configurationProblems());
-        return "## " + title + "\n\n" + body;
+        String body = diff.needsReview()
+                ? new MarkdownDiff(diff, review, topologyFile).renderChanges()
+                : "\n" + DiffDescriptions.describeNoChange(baseline) + "\n"
+                        + section("Warnings", renderList(diff.configurationProblems()));
+        return limitLength("## " + title + "\n" + body);
     }
 
-    private static String renderChanges(TopologyDiff diff, String topologyFile) {
-        List<ServerRow> servers = DiffDescriptions.serverRows(diff);
+    private String renderChanges() {
         List<SurvivalChange> survival = SurvivalChange.findAll(diff);
-
-        var text = new TextLines();
-        text.add(DiffDescriptions.summarizeServers(diff) + DiffDescriptions.summarizeStreams(diff) + "\n");
-        text.add(renderWarnings(
-                diff.warnings().stream().map(warning -> warning.text()).toList()));
-        text.add(renderServers(servers, effect -> effect != Effect.RELOAD));
-        text.add(renderAccounts(diff));
-        text.add(renderStreams(diff));
-        DiffDescriptions.adviseOnMoves(diff).ifPresent(advice -> text.add("\n" + advice + "\n"));
-
-        text.add("\n### What the cluster survives\n");
         String singleLosses = renderSurvival(survival, Scope.SINGLE);
-        text.add(
-                singleLosses.isEmpty()
-                        ? "\nThe loss of a site or of a server has the same effect as before.\n"
-                        : singleLosses);
-        text.add(renderChecklist(diff, topologyFile));
-
         // Clients hardly notice a reload, so reloads are folded away.
-        String folded = renderServers(servers, effect -> effect == Effect.RELOAD)
+        String folded = renderServers(effect -> effect == Effect.RELOAD)
+                + DiffDescriptions.describeStandbys(diff)
+                        .map(MarkdownDiff::paragraph)
+                        .orElse("")
                 + renderSurvival(survival, Scope.SEVERAL_SERVERS);
-        if (!folded.isEmpty()) {
-            String summary = "Less important: servers that reload, and the loss of several servers";
-            text.add("\n<details><summary>" + summary + "</summary>\n" + folded + "\n</details>\n");
-        }
-        return text.toString();
+        return renderCriticalFindings()
+                + renderAcknowledgementRequest()
+                + paragraph(DiffDescriptions.summarize(diff))
+                + section("Warnings", renderWarnings(Warning.Severity.WARNING))
+                + section("Lifecycle", codeBlock("diff", DiffDescriptions.lifecycleLines(diff)))
+                + section("Permissions", renderPermissions())
+                + section("Accounts", renderAccounts())
+                + section("Servers", renderServers(effect -> effect != Effect.RELOAD))
+                + section("Streams", renderStreams())
+                + section(
+                        "Fault tolerance",
+                        singleLosses.isEmpty()
+                                ? paragraph("Unchanged for the loss of any one site or server.")
+                                : singleLosses)
+                + section("Notes", renderWarnings(Warning.Severity.INFO))
+                + section("Checklist", diff.hasDifferences() ? renderChecklist() : "")
+                + fold("Reloads, standby servers and multiple failures", folded);
     }
 
-    private static String renderWarnings(List<String> warnings) {
-        if (warnings.isEmpty()) {
+    /** Findings that fail the review come first, so that truncation never hides one behind an acknowledged one. */
+    private String renderCriticalFindings() {
+        List<WarningCause.Critical> causes = diff.warnings(Warning.Severity.CRITICAL).stream()
+                .map(warning -> (WarningCause.Critical) warning.cause())
+                .sorted(Comparator.comparing(this::isAcknowledged))
+                .toList();
+        return causes.stream()
+                        .limit(MAX_FINDINGS)
+                        .map(this::renderCriticalFinding)
+                        .collect(Collectors.joining())
+                + describeOmitted(causes.size() - MAX_FINDINGS);
+    }
+
+    private boolean isAcknowledged(WarningCause cause) {
+        return review.find(cause).filter(review::isAcknowledged).isPresent();
+    }
+
+    private String renderCriticalFinding(WarningCause.Critical cause) {
+        String label = isAcknowledged(cause) ? "Critical, acknowledged" : "Critical";
+        String source = review.find(cause)
+                .map(finding -> ">\n> " + Markdown.escapeName(file) + ", line "
+                        + finding.lines().get(0) + " · `" + finding.id() + "`\n")
+                .orElse("");
+        return "\n> [!CAUTION]\n> **" + label + ": " + Markdown.escapeSentence(cause.impact()) + "**\n>\n> "
+                + Markdown.escapeSentence(cause.detail()) + "\n" + source;
+    }
+
+    private String renderAcknowledgementRequest() {
+        List<String> lines = review.blockingFindings().stream()
+                .limit(MAX_FINDINGS)
+                .map(finding -> Acknowledgements.format(finding.id()))
+                .toList();
+        if (lines.isEmpty()) {
             return "";
         }
-        return DiffDescriptions.truncate(warnings, MAX_ROWS, "warning").stream()
-                .map(warning -> "- " + Markdown.escapeSentence(warning) + "\n")
-                .collect(Collectors.joining("", "\n", ""));
+        String request = Messages.format("""
+                **The check fails until every critical finding is fixed or acknowledged.** To accept the risk, add %s to
+                the description of this pull or merge request, and run the check again:""", lines.size() == 1 ? "this line" : "these lines");
+        return paragraph(request)
+                + codeBlock("text", lines)
+                + DiffDescriptions.describeUnmatchedIds(review)
+                        .map(MarkdownDiff::paragraph)
+                        .orElse("");
     }
 
-    private static String renderServers(List<ServerRow> servers, Predicate<Effect> isIncluded) {
-        List<List<String>> rows = servers.stream()
-                .filter(row -> isIncluded.test(row.effect()))
-                .map(row -> List.of(
-                        Markdown.escapeName(DiffDescriptions.listServers(row.servers())),
-                        row.effect().title(),
-                        row.reasons().stream().map(Markdown::escapeSentence).collect(Collectors.joining("<br>"))))
+    private String renderWarnings(Warning.Severity severity) {
+        return renderList(diff.warnings(severity).stream().map(Warning::text).toList());
+    }
+
+    private String renderPermissions() {
+        List<List<String>> rows = DiffDescriptions.permissionCells(diff).stream()
+                .map(MarkdownDiff::escapeSentences)
                 .toList();
-        return renderTable("", List.of("Servers", "To do", "Because of"), rows);
+        return renderTable(List.of("Applies to", "Rule", "Before", "After"), rows);
     }
 
-    private static String renderAccounts(TopologyDiff diff) {
+    private String renderAccounts() {
         var rows = new ArrayList<List<String>>();
-        for (var accounts : diff.accounts()) {
-            for (var setting : accounts.settings()) {
-                rows.add(List.of(
-                        Markdown.escapeName(accounts.cluster()),
-                        Markdown.escapeSentence(setting.change().describe())));
+        for (TopologyDiff.Accounts accounts : diff.accounts()) {
+            escapeSentences(DiffDescriptions.describeAccountSettings(accounts))
+                    .forEach(setting -> rows.add(List.of(Markdown.escapeName(accounts.cluster()), setting)));
+        }
+        return renderTable(List.of("Cluster", "Change"), rows);
+    }
+
+    private String renderServers(Predicate<Effect> isIncluded) {
+        var rows = new ArrayList<List<String>>();
+        for (DiffDescriptions.ServerRow row : DiffDescriptions.serverRows(diff)) {
+            if (isIncluded.test(row.effect())) {
+                String servers = Markdown.escapeName(DiffDescriptions.listServers(row.servers()));
+                rows.addAll(DiffDescriptions.spread(
+                        List.of(servers, row.effect().title()), escapeSentences(row.reasons())));
             }
         }
-        return renderTable("\n### Accounts\n", List.of("Cluster", "Change"), rows);
+        return renderTable(List.of("Servers", "Action", "Reason"), rows);
     }
 
-    private static String renderStreams(TopologyDiff diff) {
-        List<List<String>> rows = DiffDescriptions.streamRows(diff).stream()
-                .map(row -> List.of(row.title(Markdown::escapeName), Markdown.escapeSentence(row.change())))
-                .toList();
-        return renderTable("\n### Streams\n", List.of("Stream", "Change"), rows);
+    private String renderStreams() {
+        var rows = new ArrayList<List<String>>();
+        for (DiffDescriptions.StreamRow row : DiffDescriptions.streamRows(diff)) {
+            rows.addAll(
+                    DiffDescriptions.spread(List.of(row.title(Markdown::escapeName)), escapeSentences(row.changes())));
+        }
+        return renderTable(List.of("Stream", "Change"), rows)
+                + DiffDescriptions.adviseOnMoves(diff)
+                        .map(MarkdownDiff::paragraph)
+                        .orElse("");
     }
 
     private static String renderSurvival(List<SurvivalChange> changes, Scope scope) {
@@ -111,30 +174,66 @@ public final class MarkdownDiff {
                 .filter(change -> change.failure().scope() == scope)
                 .map(change -> List.of(
                         Markdown.escapeName(change.failure().name()),
+                        change.aspect(),
                         Markdown.escapeSentence(change.before()),
                         Markdown.escapeSentence(change.after())))
                 .toList();
-        return renderTable("", List.of("Loss of", "Before", "After"), rows);
+        return renderTable(List.of("Loss of", "Effect", "Before", "After"), rows);
     }
 
-    private static String renderChecklist(TopologyDiff diff, String topologyFile) {
-        String file = Messages.escapeControls(topologyFile);
-        var text = new TextLines().add("\n### Check\n\n");
+    private String renderChecklist() {
+        var text = new TextLines().add("\n");
         if (diff.servers().stream().anyMatch(s -> s.effect() == Effect.RESTART || s.effect() == Effect.GONE)) {
-            text.addLine("- [ ] Before each server is stopped: `stretchc ok-to-stop SERVER %s`", file);
+            text.addLine("- [ ] Before you stop a server manually: `stretchc ok-to-stop SERVER %s`", file);
         }
-        return text.addLine("- [ ] After the change: `stretchc verify %s`", file)
+        return text.addLine("- [ ] After the change is applied: `stretchc verify %s`", file)
                 .toString();
     }
 
-    /** Renders a truncated table below its heading, or returns an empty string if it has no rows. */
-    private static String renderTable(String heading, List<String> header, List<List<String>> rows) {
-        if (rows.isEmpty()) {
+    private static List<String> escapeSentences(List<String> sentences) {
+        return sentences.stream().map(Markdown::escapeSentence).toList();
+    }
+
+    private static String renderList(List<String> items) {
+        if (items.isEmpty()) {
             return "";
         }
-        String table =
-                heading + Markdown.table(header, rows.stream().limit(MAX_ROWS).toList());
-        int omitted = rows.size() - MAX_ROWS;
-        return omitted > 0 ? table + "\nand " + omitted + " more; `--format json` lists all.\n" : table;
+        return DiffDescriptions.truncate(items, MAX_FINDINGS, "finding").stream()
+                .map(item -> "- " + Markdown.escapeSentence(item) + "\n")
+                .collect(Collectors.joining("", "\n", ""));
+    }
+
+    /** Renders a truncated table, or returns an empty string if it has no rows. */
+    private static String renderTable(List<String> header, List<List<String>> rows) {
+        return Markdown.table(header, rows.stream().limit(MAX_ROWS).toList()) + describeOmitted(rows.size() - MAX_ROWS);
+    }
+
+    private static String describeOmitted(int omitted) {
+        return omitted > 0 ? paragraph(omitted + " more not shown. " + WHERE_ALL_ARE) : "";
+    }
+
+    private static String section(String heading, String content) {
+        return content.isEmpty() ? "" : "\n### " + heading + "\n" + content;
+    }
+
+    private static String fold(String summary, String content) {
+        return content.isEmpty() ? "" : "\n<details><summary>" + summary + "</summary>\n" + content + "\n</details>\n";
+    }
+
+    private static String paragraph(String text) {
+        return "\n" + text + "\n";
+    }
+
+    private static String codeBlock(String language, List<String> lines) {
+        String fence = Markdown.fenceFor(lines);
+        return lines.isEmpty() ? "" : paragraph(fence + language + "\n" + String.join("\n", lines) + "\n" + fence);
+    }
+
+    private static String limitLength(String text) {
+        if (text.length() <= MAX_LENGTH) {
+            return text;
+        }
+        return text.substring(0, text.lastIndexOf('\n', MAX_LENGTH) + 1)
+                + paragraph("More changes are not shown. " + WHERE_ALL_ARE);
     }
 }

@@ -1,8 +1,6 @@
 package io.stretchc.render;
 
-import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +10,8 @@ public final class MarkdownSurvival {
 
     public static String render(SurvivalTable table) {
         var text = new TextLines();
-        text.addLine("# What %s survives", Markdown.escapeName(table.cluster())).add("\n");
+        text.addLine("# Fault tolerance of cluster %s", Markdown.escapeName(table.cluster()))
+                .add("\n");
         text.addLine("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
         SurvivalDescriptions.findGatewayCaveat(table)
                 .ifPresent(caveat -> text.add("\n" + Markdown.escapeSentence(caveat) + "\n"));
@@ -21,17 +20,22 @@ public final class MarkdownSurvival {
                 .toList();
         text.add(Markdown.table(SurvivalDescriptions.lossHeader(table), losses));
 
-        text.add("\n## Any servers at once\n\n");
-        for (ServerFailures failures : table.failures()) {
-            String effect = Markdown.escapeName(SurvivalDescriptions.describeFailures(failures));
-            text.addLine("- The loss of any %s %s.", Messages.formatCount(failures.count(), "server"), effect);
+        SurvivalDescriptions.describeObstacles(table)
+                .forEach(obstacle -> text.add("\n" + Markdown.escapeSentence(obstacle) + "\n"));
+
+        List<List<String>> failures = SurvivalDescriptions.failureRows(table).stream()
+                .map(MarkdownSurvival::escapeNames)
+                .toList();
+        if (!failures.isEmpty()) {
+            text.add("\n## Simultaneous server failures\n"
+                    + Markdown.table(SurvivalDescriptions.FAILURE_HEADER, failures));
         }
 
-        text.add("\n## What stops a group\n");
+        text.add("\n## Quorum\n");
         List<List<String>> groups = SurvivalDescriptions.groupRows(table).stream()
                 .map(MarkdownSurvival::escapeNames)
                 .toList();
-        return text.add(Markdown.table(List.of("Group", "Members", "Stopped by the loss of"), groups))
+        return text.add(Markdown.table(SurvivalDescriptions.GROUP_HEADER, groups))
                 .toString();
     }
 

@@ -2,23 +2,25 @@ package io.stretchc.render;
 
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.survival.RaftGroup;
+import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.platform.text.Messages;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure that has another effect after a change of the topology than before it.
+ * One effect of a failure that differs after a change of the topology.
  *
- * @param before the parts of the former effect that change, or {@code -} if only the new topology has this failure
- * @param after the parts of the new effect that change, or {@code -} if only the former topology has this failure
+ * @param aspect what is affected, such as the meta group
+ * @param before the former effect, or {@code -} if only the new topology has this failure
+ * @param after the new effect, or {@code -} if only the former topology has this failure
  */
-record SurvivalChange(Failure failure, String before, String after) {
+record SurvivalChange(Failure failure, String aspect, String before, String after) {
+    private static final String ABSENT = "-";
+
     /** The kinds of failure, which renderers give different prominence. */
     enum Scope {
         /** The loss of a site, a gateway-connected cluster or one server. */
@@ -29,56 +31,48 @@ record SurvivalChange(Failure failure, String before, String after) {
 
     record Failure(String name, Scope scope) {}
 
-    /** Returns the failures whose effect changes, in the order of the new topology. */
+    private record Key(Failure failure, String aspect) {}
+
+    /** Returns the effects that change, in the order of the new topology. */
     static List<SurvivalChange> findAll(TopologyDiff diff) {
-        Map<Failure, List<String>> effectsBefore = describeEffects(diff.before());
-        Map<Failure, List<String>> effectsAfter = describeEffects(diff.after());
-        var failures = new LinkedHashSet<>(effectsAfter.keySet());
-        failures.addAll(effectsBefore.keySet());
-
-        var changes = new ArrayList<SurvivalChange>();
-        for (Failure failure : failures) {
-            String before = joinDifferingParts(effectsBefore.get(failure), effectsAfter.get(failure));
-            String after = joinDifferingParts(effectsAfter.get(failure), effectsBefore.get(failure));
-            if (!before.equals(after)) {
-                changes.add(new SurvivalChange(failure, before, after));
-            }
-        }
-        return changes;
+        Map<Key, String> before = describeEffects(diff.before());
+        Map<Key, String> after = describeEffects(diff.after());
+        var keys = new LinkedHashSet<>(after.keySet());
+        keys.addAll(before.keySet());
+        return keys.stream()
+                .map(key -> new SurvivalChange(
+                        key.failure(), key.aspect(), before.getOrDefault(key, ABSENT), after.getOrDefault(key, ABSENT)))
+                .filter(change -> !change.before().equals(change.after()))
+                .toList();
     }
 
-    private static String joinDifferingParts(@Nullable List<String> parts, @Nullable List<String> otherParts) {
-        if (parts == null) {
-            return "-";
-        }
-        return parts.stream()
-                .filter(part -> otherParts == null || !otherParts.contains(part))
-                .collect(Collectors.joining("; "));
-    }
-
-    /** Describes the effect of each failure in parts that are compared separately. */
-    private static Map<Failure, List<String>> describeEffects(SurvivalTable table) {
-        var effects = new LinkedHashMap<Failure, List<String>>();
+    private static Map<Key, String> describeEffects(SurvivalTable table) {
+        var effects = new LinkedHashMap<Key, String>();
         for (SurvivalTable.Row row : table.losses()) {
+            var failure =
+                    new Failure(SurvivalDescriptions.describeLoss(row.effect().loss()), Scope.SINGLE);
+            effects.put(new Key(failure, "meta group"), SurvivalDescriptions.describeMetaGroup(row.effect(), table));
             effects.put(
-                    new Failure(SurvivalDescriptions.describeLoss(row.effect().loss()), Scope.SINGLE),
-                    List.of(
-                            "meta group " + SurvivalDescriptions.describeMetaGroup(row.effect(), table),
-                            "streams: "
-                                    + SurvivalDescriptions.describeImpact(
-                                            row.effect(), RaftGroup.Kind.STREAM, table.streams()),
-                            "recovery: " + describeRecovery(row.recovery())));
+                    new Key(failure, "streams"),
+                    SurvivalDescriptions.describeImpact(row.effect(), RaftGroup.Kind.STREAM, table.streams()));
+            effects.put(new Key(failure, "recovery"), describeRecovery(row.recovery()));
         }
-        for (var cluster : table.metaGroupSharedWith()) {
-            effects.put(
-                    new Failure("cluster " + cluster, Scope.SINGLE),
-                    List.of("stops the meta group if half of all members are there"));
+        for (String cluster : table.metaGroupSharedWith()) {
+            var failure = new Failure("cluster " + cluster, Scope.SINGLE);
+            effects.put(new Key(failure, "meta group"), "no quorum if that cluster has half of all peers");
         }
-        for (var failures : table.failures()) {
+        for (ServerFailures failures : table.failures()) {
             Scope scope = failures.count() == 1 ? Scope.SINGLE : Scope.SEVERAL_SERVERS;
+            var failure = new Failure("any " + Messages.formatCount(failures.count(), "server"), scope);
             effects.put(
-                    new Failure("any " + Messages.formatCount(failures.count(), "server"), scope),
-                    List.of(SurvivalDescriptions.describeFailures(failures)));
+                    new Key(failure, "meta group down"),
+                    SurvivalDescriptions.describeShare(failures.metaStops(), failures));
+            effects.put(
+                    new Key(failure, "a stream down"),
+                    SurvivalDescriptions.describeShare(failures.streamsStop(), failures));
+            effects.put(
+                    new Key(failure, "a stream lost"),
+                    SurvivalDescriptions.describeShare(failures.streamsLost(), failures));
         }
         return effects;
     }
@@ -86,8 +80,8 @@ record SurvivalChange(Failure failure, String before, String after) {
     /** Omits the number of steps: more streams take more steps, but that is not a different recovery. */
     private static String describeRecovery(SurvivalTable.@Nullable Recovery recovery) {
         if (recovery == null) {
-            return "none needed";
+            return "not needed";
         }
-        return recovery.method().isEmpty() ? "by a plan" : recovery.method();
+        return recovery.method().isEmpty() ? "needs a failover" : recovery.method();
     }
 }

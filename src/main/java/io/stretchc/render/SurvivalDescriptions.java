@@ -13,9 +13,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The texts that the renderers of a {@link SurvivalTable} share. Names are not escaped; each renderer does that. */
 final class SurvivalDescriptions {
+    /** The header for {@link #failureRows}. */
+    static final List<String> FAILURE_HEADER =
+            List.of("Loss of any", "Meta group down", "A stream down", "A stream lost", "Worst case");
+
+    /** The header for {@link #groupRows}. */
+    static final List<String> GROUP_HEADER = List.of("Raft group", "Peers", "Loses quorum without");
+
     private static final int MAX_NAMES = 6;
 
     private SurvivalDescriptions() {}
@@ -25,8 +33,8 @@ final class SurvivalDescriptions {
         String size = Messages.formatCount(table.servers(), "server") + " in "
                 + Messages.formatCount(table.sites(), "site") + ", " + Messages.formatCount(table.streams(), "stream");
         String origin = table.observed()
-                ? " and " + Messages.formatCount(table.consumers(), "durable consumer") + " as observed"
-                : " as declared";
+                ? " and " + Messages.formatCount(table.consumers(), "durable consumer") + " (observed placement)"
+                : " (worst-case placement)";
         String version = table.version() == null ? "" : ", nats-server " + table.version();
         return size + origin + version;
     }
@@ -37,17 +45,17 @@ final class SurvivalDescriptions {
             return Optional.empty();
         }
         return Optional.of(Messages.format("""
-        Its streams survive what this table says. Its meta group does not belong to it alone: gateways make
-        one group of it and %s, and the table counts the members of `%s` only. While more than half of all
-        members of all clusters answer, streams can be created, changed and moved. `stretchc simulate --live`
-        counts all of them.""", table.metaGroupSharedWith(), table.cluster()));
+                The meta group results are incomplete: gateways share the meta group with %s, but only the peers in
+                cluster `%s` are counted. Streams can be created, changed and moved while more than half of the peers in
+                all clusters are up. The stream results are not affected. To count all peers, run
+                `stretchc simulate TOPOLOGY --live`.""", table.metaGroupSharedWith(), table.cluster()));
     }
 
     /** Returns the header for {@link #lossRows}. */
     static List<String> lossHeader(SurvivalTable table) {
         return table.consumers() > 0
-                ? List.of("Loss", "Meta group", "Streams", "Consumers", "Recovery")
-                : List.of("Loss", "Meta group", "Streams", "Recovery");
+                ? List.of("Loss of", "Meta group", "Streams", "Consumers", "Recovery")
+                : List.of("Loss of", "Meta group", "Streams", "Recovery");
     }
 
     /**
@@ -80,8 +88,31 @@ final class SurvivalDescriptions {
         if (table.consumers() > 0) {
             cells.add(describeImpact(row.effect(), RaftGroup.Kind.CONSUMER, table.consumers()));
         }
-        cells.add(row.recovery() == null ? "none needed" : row.recovery().text());
+        cells.add(describeRecovery(row.recovery()));
         return cells;
+    }
+
+    /** The obstacle of an impossible recovery is too long for a cell; see {@link #describeObstacles}. */
+    private static String describeRecovery(SurvivalTable.@Nullable Recovery recovery) {
+        if (recovery == null) {
+            return "not needed";
+        }
+        return recovery.obstacle() == null ? recovery.text() : recovery.method();
+    }
+
+    /** Returns a sentence for each obstacle that makes a recovery impossible. */
+    static List<String> describeObstacles(SurvivalTable table) {
+        List<SurvivalTable.Row> refused = table.losses().stream()
+                .filter(row -> row.recoveryObstacle().isPresent())
+                .toList();
+        return Grouping.byKey(refused, SurvivalTable.Row::recoveryObstacle).stream()
+                .map(rows -> Messages.format(
+                        "The topology does not provide for recovery from the loss of %s. %s",
+                        rows.stream()
+                                .map(row -> describeLoss(row.effect().loss()))
+                                .toList(),
+                        rows.get(0).recoveryObstacle().orElseThrow()))
+                .toList();
     }
 
     /**
@@ -108,7 +139,7 @@ final class SurvivalDescriptions {
         if (metaGroup.size() == 0) {
             return "none";
         }
-        return effect.meta().title() + ", " + effect.votersLeft() + " of " + metaGroup.size() + " left";
+        return effect.meta().title() + ", " + effect.votersLeft() + "/" + metaGroup.size() + " up";
     }
 
     /** Describes how many streams or consumers have each outcome, of the {@code total} that the cluster has. */
@@ -117,7 +148,7 @@ final class SurvivalDescriptions {
             return "none";
         }
         if (effect.count(kind, GroupOutcome.SURVIVES) == total) {
-            return total == 1 ? "survives" : "all " + total + " survive";
+            return "all available";
         }
         return effect.harm().getOrDefault(kind, Collections.emptyMap()).entrySet().stream()
                 .map(entry -> describeCount(entry.getKey(), entry.getValue()))
@@ -125,30 +156,27 @@ final class SurvivalDescriptions {
     }
 
     private static String describeCount(GroupOutcome outcome, int count) {
-        return count + " " + (outcome == GroupOutcome.SURVIVES && count > 1 ? "survive" : outcome.title());
+        return count + " " + (outcome == GroupOutcome.NO_QUORUM ? "without quorum" : outcome.title());
     }
 
-    /** Describes the effects of losing any set of servers of one size. */
-    static String describeFailures(ServerFailures failures) {
-        LossCase worst = failures.worst();
-        if (worst == null) {
-            return "stops nothing";
+    /** Returns a row for each number of servers that fail at once. */
+    static List<List<String>> failureRows(SurvivalTable table) {
+        return table.failures().stream()
+                .map(failures -> List.of(
+                        Messages.formatCount(failures.count(), "server"),
+                        describeShare(failures.metaStops(), failures),
+                        describeShare(failures.streamsStop(), failures),
+                        describeShare(failures.streamsLost(), failures),
+                        failures.worst() == null ? "-" : describeLoss(failures.worst())))
+                .toList();
+    }
+
+    static String describeShare(long cases, ServerFailures failures) {
+        if (cases == 0) {
+            return "never";
         }
-        String meta = failures.metaStops() == 0
-                ? "never stops the meta group"
-                : "stops the meta group in " + describeShare(failures.metaStops(), failures);
-        String stopped = failures.streamsStop() == 0
-                ? "stops no stream"
-                : "stops a stream in " + describeShare(failures.streamsStop(), failures);
-        String lost = failures.streamsLost() == 0
-                ? "loses none"
-                : "loses one in " + describeShare(failures.streamsLost(), failures);
-        return meta + ", " + stopped + ", " + lost + "; worst: " + describeLoss(worst);
-    }
-
-    private static String describeShare(long cases, ServerFailures failures) {
         return cases == failures.sets()
-                ? "every case"
+                ? "always"
                 : Messages.formatNumber(cases) + " of " + Messages.formatNumber(failures.sets()) + " cases";
     }
 
@@ -157,15 +185,16 @@ final class SurvivalDescriptions {
         int worst = group.survivorsAtWorst(loss.servers());
         int best = group.survivorsAtBest(loss.servers());
         String remaining = worst == best
-                ? worst + " of " + group.size() + " left"
-                : worst + " to " + best + " of " + group.size() + " left, depending on its placement";
+                ? worst + "/" + group.size() + " up"
+                : worst + " to " + best + " of " + group.size() + " up, depending on placement";
         return group.outcome(loss.servers()).title() + ", " + remaining;
     }
 
     static String nameOf(RaftGroup group) {
         return switch (group.kind()) {
             case META -> "meta group";
-            case STREAM, CONSUMER -> group.name() + " of " + group.account();
+            case STREAM -> group.account() + "/" + group.name();
+            case CONSUMER -> "consumer " + group.consumerName() + " of " + group.account() + "/" + group.streamName();
         };
     }
 
@@ -175,15 +204,15 @@ final class SurvivalDescriptions {
     }
 
     private static String describePeers(RaftGroup group) {
-        return group.size() + (group.isPlacementKnown() ? ": " : " among ") + listNames(group.servers());
+        return group.size() + (group.isPlacementKnown() ? ": " : " of ") + listNames(group.servers());
     }
 
     private static String listStoppingLosses(SurvivalAnalysis.BreakingPoint breaking) {
         var losses = new ArrayList<>(breaking.losses().stream()
                 .map(SurvivalDescriptions::describeLoss)
                 .toList());
-        losses.add(breaking.servers() == 1 ? "any of its servers" : "any " + breaking.servers() + " of its servers");
-        return String.join("; ", losses);
+        losses.add(breaking.servers() == 1 ? "any 1 peer" : "any " + breaking.servers() + " peers");
+        return String.join(" or ", losses);
     }
 
     private static String listNames(Collection<?> names) {

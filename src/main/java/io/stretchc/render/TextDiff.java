@@ -1,79 +1,118 @@
 package io.stretchc.render;
 
+import io.stretchc.change.diff.Acknowledgements;
+import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.diff.Warning;
 import io.stretchc.platform.text.Messages;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/** Renders the consequences of a topology change for a terminal. */
+/** Renders the consequences of a topology change for a terminal, the most severe first. */
 public final class TextDiff {
     private TextDiff() {}
 
-    public static String render(TopologyDiff diff, DiffBaseline baseline, Screen screen) {
-        var text = new TextLines().add(Messages.sanitize(diff.cluster()) + "  ");
-        if (!diff.hasDifferences()) {
-            text.add(DiffDescriptions.describeNoChange(baseline) + "\n");
-            diff.configurationProblems().forEach(warning -> text.add("\nwarning: " + warning + "\n"));
+    public static String render(TopologyDiff diff, ChangeReview review, DiffBaseline baseline, Screen screen) {
+        String cluster = Messages.sanitize(diff.cluster());
+        var text = new TextLines();
+        if (!diff.needsReview()) {
+            text.add(cluster + ": " + DiffDescriptions.describeNoChange(baseline) + "\n");
+            diff.configurationProblems().forEach(warning -> text.add("\nWarning: " + warning + "\n"));
             return screen.wrapLines(text.toString());
         }
-        String version = diff.runningVersion() == null ? "" : " nats-server " + diff.runningVersion() + " runs.";
-        text.add(DiffDescriptions.summarizeServers(diff) + version + "\n");
-        diff.warnings().forEach(warning -> text.add("\nwarning: " + warning.text() + "\n"));
-        addTable(text, serverTable(diff, screen));
-        if (diff.changedStandbys() > 0) {
-            text.add("\n")
-                    .addLine(
-                            "Reserves: %s of arbiters, stand-ins and replacements differ; none of them runs.",
-                            Messages.formatCount(diff.changedStandbys(), "configuration"));
+        String version = diff.runningVersion() == null ? "" : " (nats-server " + diff.runningVersion() + ")";
+        text.add("Cluster " + cluster + version + "\n" + DiffDescriptions.summarize(diff) + "\n");
+        addFindings(text, diff, review, screen);
+        if (!diff.lifecycle().isEmpty()) {
+            text.add("\nLIFECYCLE\n" + String.join("\n", DiffDescriptions.lifecycleLines(diff)) + "\n");
         }
-        addTable(text, accountTable(diff, screen));
-        addTable(text, streamTable(diff, screen));
-        DiffDescriptions.adviseOnMoves(diff).ifPresent(advice -> text.add(advice + "\n"));
-        TextTable survival = survivalTable(diff, screen);
-        addTable(text, survival);
-        if (!survival.hasBody()) {
-            text.add("\nThe cluster survives the same losses as before.\n");
+        addTable(
+                text,
+                screen,
+                List.of("PERMISSIONS OF", "RULE", "BEFORE", "AFTER"),
+                DiffDescriptions.permissionCells(diff));
+        addTable(text, screen, List.of("ACCOUNTS OF", "CHANGE"), accountRows(diff));
+        addTable(text, screen, List.of("SERVERS", "ACTION", "REASON"), serverRows(diff));
+        DiffDescriptions.describeStandbys(diff).ifPresent(standbys -> text.add("\n" + standbys + "\n"));
+        addTable(text, screen, List.of("STREAM", "CHANGE"), streamRows(diff));
+        DiffDescriptions.adviseOnMoves(diff).ifPresent(advice -> text.add("\n" + advice + "\n"));
+        List<List<String>> survival = survivalRows(diff);
+        addTable(text, screen, List.of("LOSS OF", "EFFECT", "BEFORE", "AFTER"), survival);
+        if (survival.isEmpty()) {
+            text.add("\nFault tolerance is unchanged.\n");
         }
         return screen.wrapLines(text.toString());
     }
 
-    private static TextTable serverTable(TopologyDiff diff, Screen screen) {
-        TextTable table = screen.newTable().addRow("SERVERS", "TO DO", "BECAUSE OF");
-        for (DiffDescriptions.ServerRow row : DiffDescriptions.serverRows(diff)) {
-            String firstReason = row.reasons().stream().findFirst().orElse("");
-            table.addRow(
-                    DiffDescriptions.listServers(row.servers()), row.effect().title(), firstReason);
-            row.reasons().stream().skip(1).forEach(reason -> table.addRow("", "", reason));
-        }
-        return table;
+    /** Returns the error message for a review that has blocking findings. */
+    public static String describeFailedReview(ChangeReview review) {
+        List<ChangeReview.Finding> findings = review.blockingFindings();
+        String lines = findings.stream()
+                .map(finding -> Acknowledgements.format(finding.id()))
+                .collect(Collectors.joining("\n"));
+        String request = Messages.format("""
+                %s critical [finding is|findings are] not acknowledged
+
+                To accept the risk, add [this line|these lines] to the pull request description (the file that
+                `--acknowledge-from` reads), and run the check again:""", findings.size());
+        return request + "\n" + lines
+                + DiffDescriptions.describeUnmatchedIds(review)
+                        .map(note -> "\n\n" + note)
+                        .orElse("");
     }
 
-    private static TextTable accountTable(TopologyDiff diff, Screen screen) {
-        TextTable table = screen.newTable().addRow("ACCOUNTS OF", "CHANGE");
-        for (var accounts : diff.accounts()) {
-            for (var setting : accounts.settings()) {
-                table.addRow(
-                        Messages.sanitize(accounts.cluster()), setting.change().describe());
+    private static void addFindings(TextLines text, TopologyDiff diff, ChangeReview review, Screen screen) {
+        for (Warning.Severity severity : Warning.Severity.values()) {
+            String label = switch (severity) {
+                case CRITICAL -> screen.highlight(Screen.Colour.RED, "Critical");
+                case WARNING -> screen.highlight(Screen.Colour.YELLOW, "Warning");
+                case INFO -> "Note";
+            };
+            for (Warning warning : diff.warnings(severity)) {
+                String id = review.find(warning.cause())
+                        .filter(finding -> review.isEnforced())
+                        .map(finding ->
+                                " (" + finding.id() + (review.isAcknowledged(finding) ? ", acknowledged)" : ")"))
+                        .orElse("");
+                text.add("\n" + label + id + ": " + warning.text() + "\n");
             }
         }
-        return table;
     }
 
-    private static TextTable streamTable(TopologyDiff diff, Screen screen) {
-        TextTable table = screen.newTable().addRow("STREAM", "CHANGE");
-        DiffDescriptions.streamRows(diff).forEach(row -> table.addRow(row.title(Messages::sanitize), row.change()));
-        return table;
+    private static List<List<String>> accountRows(TopologyDiff diff) {
+        return diff.accounts().stream()
+                .flatMap(accounts -> DiffDescriptions.describeAccountSettings(accounts).stream()
+                        .map(setting -> List.of(Messages.sanitize(accounts.cluster()), setting)))
+                .toList();
     }
 
-    private static TextTable survivalTable(TopologyDiff diff, Screen screen) {
-        TextTable table = screen.newTable().addRow("LOSS OF", "", "EFFECT");
-        for (SurvivalChange change : SurvivalChange.findAll(diff)) {
-            table.addRow(change.failure().name(), "before", change.before());
-            table.addRow("", "after", change.after());
-        }
-        return table;
+    private static List<List<String>> serverRows(TopologyDiff diff) {
+        return DiffDescriptions.serverRows(diff).stream()
+                .flatMap(row -> DiffDescriptions.spread(
+                        List.of(
+                                DiffDescriptions.listServers(row.servers()),
+                                row.effect().title()),
+                        row.reasons())
+                        .stream())
+                .toList();
     }
 
-    private static void addTable(TextLines text, TextTable table) {
-        if (table.hasBody()) {
+    private static List<List<String>> streamRows(TopologyDiff diff) {
+        return DiffDescriptions.streamRows(diff).stream()
+                .flatMap(row -> DiffDescriptions.spread(List.of(row.title(Messages::sanitize)), row.changes()).stream())
+                .toList();
+    }
+
+    private static List<List<String>> survivalRows(TopologyDiff diff) {
+        return SurvivalChange.findAll(diff).stream()
+                .map(change -> List.of(change.failure().name(), change.aspect(), change.before(), change.after()))
+                .toList();
+    }
+
+    private static void addTable(TextLines text, Screen screen, List<String> header, List<List<String>> rows) {
+        if (!rows.isEmpty()) {
+            TextTable table = screen.newTable().addRow(header.toArray(String[]::new));
+            rows.forEach(row -> table.addRow(row.toArray(String[]::new)));
             text.add("\n" + table.render(""));
         }
     }

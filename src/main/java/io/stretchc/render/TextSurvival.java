@@ -29,41 +29,43 @@ public final class TextSurvival {
 
     private static String renderLosses(SurvivalTable table, Screen screen) {
         var text = new TextLines();
-        text.addLine("%s  %s.", Messages.sanitize(table.cluster()), SurvivalDescriptions.describeInput(table))
+        text.addLine("Cluster %s: %s.", Messages.sanitize(table.cluster()), SurvivalDescriptions.describeInput(table))
                 .add("\n");
         SurvivalDescriptions.findGatewayCaveat(table)
                 .ifPresent(caveat -> text.add(screen.wrapParagraph("", "", caveat) + "\n"));
-        TextTable losses = screen.newTable();
-        losses.addRow(SurvivalDescriptions.lossHeader(table).stream()
-                .map(heading -> heading.toUpperCase(Locale.ROOT))
-                .toArray(String[]::new));
-        SurvivalDescriptions.lossRows(table).forEach(row -> losses.addRow(row.toArray(String[]::new)));
-        return text.add(losses.render("")).toString();
+        text.add(renderTable(SurvivalDescriptions.lossHeader(table), SurvivalDescriptions.lossRows(table), screen));
+        SurvivalDescriptions.describeObstacles(table)
+                .forEach(obstacle -> text.add("\n" + screen.wrapParagraph("", "", obstacle)));
+        return text.toString();
     }
 
     /** Renders the effects of losing arbitrary servers, and the losses that stop each group. */
     private static String renderLimits(SurvivalTable table, Screen screen) {
         var text = new TextLines();
         if (!table.failures().isEmpty()) {
-            TextTable anyServers = screen.newTable();
-            for (var failures : table.failures()) {
-                anyServers.addRow(
-                        Messages.formatCount(failures.count(), "server"),
-                        SurvivalDescriptions.describeFailures(failures));
-            }
-            text.add("\nANY\n" + anyServers.render("  "));
+            text.add("\n"
+                    + renderTable(
+                            SurvivalDescriptions.FAILURE_HEADER, SurvivalDescriptions.failureRows(table), screen));
         }
-        TextTable groups = screen.newTable().addRow("GROUP", "MEMBERS", "STOPPED BY THE LOSS OF");
-        SurvivalDescriptions.groupRows(table).forEach(row -> groups.addRow(row.toArray(String[]::new)));
-        return text.add("\n" + groups.render("")).toString();
+        return text.add("\n"
+                        + renderTable(SurvivalDescriptions.GROUP_HEADER, SurvivalDescriptions.groupRows(table), screen))
+                .toString();
+    }
+
+    private static String renderTable(List<String> header, List<List<String>> rows, Screen screen) {
+        TextTable table = screen.newTable();
+        table.addRow(
+                header.stream().map(heading -> heading.toUpperCase(Locale.ROOT)).toArray(String[]::new));
+        rows.forEach(row -> table.addRow(row.toArray(String[]::new)));
+        return table.render("");
     }
 
     private static String renderAffectedGroups(SurvivalTable.Row row, Screen screen) {
         LossCase loss = row.effect().loss();
         List<RaftGroup> affected = row.effect().harmed();
-        var text = new TextLines().add("\n").addLine("LOSS OF %s", SurvivalDescriptions.describeLoss(loss));
+        var text = new TextLines().add("\n").addLine("After the loss of %s:", SurvivalDescriptions.describeLoss(loss));
         if (affected.isEmpty()) {
-            return text.addLine("  Every group survives.").toString();
+            return text.addLine("  Every Raft group keeps its quorum.").toString();
         }
         TextTable table = screen.newTable();
         for (RaftGroup group : affected.stream().limit(MAX_AFFECTED_GROUPS).toList()) {
@@ -74,7 +76,7 @@ public final class TextSurvival {
         text.add(table.render("  "));
         text.addOmittedCount("  ", affected.size() - MAX_AFFECTED_GROUPS);
         if (affected.stream().anyMatch(group -> group.outcome(loss.servers()) == GroupOutcome.READ_ONLY)) {
-            text.addLine("  read-only: a copy that is left still answers direct gets.");
+            text.addLine("  A read-only stream rejects writes, but a surviving replica still serves direct gets.");
         }
         return text.toString();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.JsonOutput;
 import io.stretchc.Topologies;
+import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.golden.GoldenFile;
@@ -27,7 +28,8 @@ class DiffRenderingTest {
                 .replace("domain: hub", "domain: other")
                 .replace("user: app", "user: other");
 
-        assertThat(JsonOutput.errors("diff", JsonDiff.render(Diffs.of(Topologies.STRETCH, after, null))))
+        assertThat(JsonOutput.errors(
+                        "diff", JsonDiff.render(Diffs.of(Topologies.STRETCH, after, null), ChangeReview.NONE)))
                 .isEmpty();
         assertThat(JsonOutput.errors("diff", "{\"format\":2}")).isNotEmpty();
     }
@@ -36,7 +38,7 @@ class DiffRenderingTest {
     void markdownOfALargeDiffFitsOneGithubComment() {
         TopologyDiff diff = Diffs.of(largeTopology("old", 1), largeTopology("new", 2), null);
 
-        assertThat(MarkdownDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, "topology.yaml"))
+        assertThat(MarkdownDiff.render(diff, ChangeReview.NONE, DiffBaseline.OTHER_TOPOLOGY, "topology.yaml"))
                 .hasSizeLessThan(MAX_COMMENT_LENGTH);
     }
 
@@ -44,9 +46,9 @@ class DiffRenderingTest {
     void emptyLiveDiffSaysThatTheClusterMatches() {
         TopologyDiff same = Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null);
 
-        assertThat(TextDiff.render(same, DiffBaseline.LIVE_CLUSTER, Screen.FILE))
-                .isEqualTo("STRETCH  " + CLUSTER_MATCHES + "\n");
-        assertThat(MarkdownDiff.render(same, DiffBaseline.LIVE_CLUSTER, "topology.yaml"))
+        assertThat(TextDiff.render(same, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, Screen.FILE))
+                .isEqualTo("STRETCH: " + CLUSTER_MATCHES + "\n");
+        assertThat(MarkdownDiff.render(same, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, "topology.yaml"))
                 .endsWith("\n\n" + CLUSTER_MATCHES + "\n");
     }
 
@@ -55,7 +57,7 @@ class DiffRenderingTest {
         TopologyDiff diff = Diffs.of(Topologies.STRETCH, Topologies.STRETCH, null)
                 .withoutUnreachable(List.of(new ServerName("us_1")));
 
-        String text = TextDiff.render(diff, DiffBaseline.LIVE_CLUSTER, Screen.FILE);
+        String text = TextDiff.render(diff, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, Screen.FILE);
 
         assertThat(text).contains("`us_1`").doesNotContain(CLUSTER_MATCHES);
         new GoldenFile(Path.of("src/test/golden/render/diff-with-unreachable-server.txt")).assertMatches(text);

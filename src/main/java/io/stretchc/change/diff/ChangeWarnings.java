@@ -72,17 +72,21 @@ final class ChangeWarnings {
                 .filter(c -> !StreamUpdateRules.accepts(c, version))
                 .forEach(c -> streamsByImmutableSetting
                         .computeIfAbsent(c.name(), k -> new ArrayList<>())
-                        .add(s.account() + "/" + s.name())));
+                        .add(s.path())));
         streamsByImmutableSetting.forEach(
                 (setting, names) -> add(new WarningCause.ImmutableStreamSetting(version, setting, names)));
-        List<String> truncated = streams.stream()
-                .filter(s -> s.settings().stream()
-                        .anyMatch(c -> StreamUpdateRules.mayDeleteMessages(c, Long.MAX_VALUE, Long.MAX_VALUE)))
-                .map(s -> s.account() + "/" + s.name())
-                .toList();
-        if (!truncated.isEmpty()) {
-            add(new WarningCause.StreamLimitsLowered(truncated));
+        Map<List<SettingChange>, List<String>> streamsByDeletingChanges = new LinkedHashMap<>();
+        for (StreamChange stream : streams) {
+            List<SettingChange> deleting = stream.settings().stream()
+                    .filter(c -> StreamUpdateRules.mayDeleteMessages(c, Long.MAX_VALUE, Long.MAX_VALUE))
+                    .toList();
+            if (!deleting.isEmpty()) {
+                streamsByDeletingChanges
+                        .computeIfAbsent(deleting, k -> new ArrayList<>())
+                        .add(stream.path());
+            }
         }
+        streamsByDeletingChanges.forEach((changes, names) -> add(new WarningCause.StreamLimitsLowered(names, changes)));
     }
 
     private void checkClusterName(String name, String newName) {

@@ -13,60 +13,99 @@ import java.util.Set;
 @SuppressWarnings("ImmutableEnumChecker") // the lists and sets are never changed
 public enum DestructiveChange {
     /** New gateways connect the cluster to another one. */
-    GATEWAY("gateway, gateway.gateways.*", EnumSet.of(How.ADDED), AffectedServers.ALL, """
-            New gateways connect {} to another cluster. If both clusters run already, each has a meta group.
-            Connected, they have one, and nats-server deletes the streams that its leader does not know: those of
-            one of the clusters.""", """
-            Leave the clusters apart, and connect them as leaf nodes, each with a JetStream domain of its own. Or
-            save the streams of all clusters with `stretchc backup --out DIR`, delete them with `nats stream rm`,
-            connect the clusters, and bring the streams back with `stretchc restore-stream`. If the other cluster
-            has never run, nothing is lost: restart these servers by hand with their compiled configurations, one at
-            a time, and start the other cluster afterwards."""),
+    GATEWAY(
+            "gateway, gateway.gateways.*",
+            EnumSet.of(How.ADDED),
+            AffectedServers.ALL,
+            "nats-server may delete all streams of one cluster.",
+            """
+            New gateways connect {} to another cluster. If both clusters already run, their meta groups merge, and
+            the streams that the new meta leader does not know are deleted.""",
+            """
+            Connect the clusters as leaf nodes instead, each with its own JetStream domain. To use gateways, back up
+            the streams of all clusters with `stretchc backup TOPOLOGY --out DIR`, delete them with `nats stream
+            rm`, connect the clusters, and run `stretchc restore-stream`. If the other cluster has never run, no
+            data is at risk: do a manual rolling restart with the compiled configurations, and start the other
+            cluster afterwards."""),
+
     /** A standalone server joins a cluster. */
-    INTO_A_CLUSTER("cluster", EnumSet.of(How.ADDED), AffectedServers.ALL, """
-            {} ran alone until now, and becomes part of a cluster. The new meta group does not know its streams, and
-            nats-server deletes them half a minute after the start.""", """
-            Save the streams with `stretchc backup --out DIR` and the topology that runs now. Then stop the server,
-            start all servers with their compiled configurations, and bring the streams back with `stretchc
-            restore-stream`."""),
+    INTO_A_CLUSTER(
+            "cluster",
+            EnumSet.of(How.ADDED),
+            AffectedServers.ALL,
+            "nats-server would delete all streams on {}.",
+            """
+            A standalone server joins a cluster. The new meta group does not know its streams, so they are deleted
+            half a minute after the start.""",
+            """
+            Back up the streams with `stretchc backup TOPOLOGY --out DIR`, using the deployed topology. Then stop
+            the server, start all servers with their compiled configurations, and run `stretchc restore-stream`."""),
+
     /** A clustered server becomes standalone. */
-    OUT_OF_A_CLUSTER("cluster", EnumSet.of(How.REMOVED), AffectedServers.ALL, """
-            {} belonged to a cluster until now, and runs alone from now on. It does not serve the streams of the
-            cluster, although its copies stay on the disk.""", """
-            Save the streams with `stretchc backup --out DIR` and the topology that runs now. Then stop all servers,
-            start this one with its compiled configuration and an empty `store_dir`, and bring the streams back with
-            `stretchc restore-stream`."""),
+    OUT_OF_A_CLUSTER(
+            "cluster",
+            EnumSet.of(How.REMOVED),
+            AffectedServers.ALL,
+            "All streams on {} would become unavailable.",
+            """
+            A clustered server becomes standalone. It does not serve the streams of the cluster, although its
+            replicas stay on disk.""",
+            """
+            Back up the streams with `stretchc backup TOPOLOGY --out DIR`, using the deployed topology. Then stop
+            all servers, start this one with its compiled configuration and an empty `store_dir`, and run `stretchc
+            restore-stream`."""),
+
     /** JetStream is switched off on a server. */
-    JETSTREAM("jetstream", EnumSet.of(How.REMOVED), AffectedServers.WITH_REPLICAS, """
-            JetStream is switched off on {}. The copies of streams stay on the disks there, and no stream can use
-            them.""", """
-            First let the streams leave: take the servers out of the topology, plan and apply that, and then add
-            them without JetStream."""),
+    JETSTREAM(
+            "jetstream",
+            EnumSet.of(How.REMOVED),
+            AffectedServers.WITH_REPLICAS,
+            "Streams would lose their replicas on {}.",
+            """
+            JetStream is disabled there. The replicas stay on disk, but no stream can use them.""",
+            """
+            Apply two separate changes: remove the servers from the topology, which moves their replicas, and then
+            add them again without JetStream."""),
+
     /** A server gets another store directory. */
-    STORE_DIR("jetstream.store_dir", EnumSet.allOf(How.class), AffectedServers.NEEDED_FOR_QUORUM, """
-            {} start with another `store_dir`, which is empty. Streams with three replicas get their messages from
-            the other servers. Those with one replica there are empty afterwards, and accept messages as if nothing
-            had happened.""", """
-            Give these streams three replicas first, with `nats stream edit --replicas=3`. Or change one server at a
-            time by hand: stop it, move the directory, and start it with its compiled configuration."""),
+    STORE_DIR(
+            "jetstream.store_dir",
+            EnumSet.allOf(How.class),
+            AffectedServers.NEEDED_FOR_QUORUM,
+            "Streams with a single replica on {} would lose all their messages.",
+            """
+            `store_dir` changes to an empty directory. Streams with three replicas catch up from their peers; those
+            with one restart empty, and accept writes without any error.""",
+            """
+            Scale these streams up first with `nats stream edit --replicas=3`. Or change one server at a time
+            manually: stop it, move the directory, and start it with its compiled configuration."""),
+
     /** The storage limit of a server falls below its usage. */
     LIMIT(
             "jetstream.max_file_store, jetstream.max_memory_store",
             EnumSet.of(How.ADDED, How.LOWERED),
             AffectedServers.OVER_LIMIT,
+            "Streams on {} may lose their leader.",
             """
-            {} store more than the new `max_file_store` or `max_memory_store` allows. Such a server does not take
-            part in elections, and streams without enough other servers have no leader until the limit is higher.""",
+            Storage usage there exceeds the new `max_file_store` or `max_memory_store`. A server above its limit
+            does not vote in elections until the limit is raised.""",
             """
-            Keep a limit above what is in use, or delete messages first: `nats server report jetstream` shows the
-            use."""),
+            Keep the limit above the usage, or delete messages first. `nats server report jetstream` shows the
+            usage."""),
+
     /** An account is removed or loses JetStream. */
-    ACCOUNT("", EnumSet.noneOf(How.class), AffectedServers.ALL, """
-            Nobody reaches the streams of {} any more: the account is gone or renamed, or has no JetStream. They
-            stay on the disks, and are there again when the account is as it was.""", """
-            Keep the account. For another name, add the new account beside it, save the streams with `stretchc
-            backup --out DIR`, and restore them in the new account with `nats stream restore`. Remove the old
-            account when `nats stream rm` has deleted its streams.""");
+    ACCOUNT(
+            "",
+            EnumSet.noneOf(How.class),
+            AffectedServers.ALL,
+            "All streams of {} would become unavailable.",
+            """
+            The account is removed, is renamed, or loses JetStream. Its streams stay on disk, and are available
+            again if you revert the change.""",
+            """
+            Keep the account. To rename it, add the new account, back up the streams with `stretchc backup TOPOLOGY
+            --out DIR`, and restore them into the new account with `nats stream restore`. Then delete the old
+            streams with `nats stream rm`, and remove the old account.""");
 
     /** The servers on which the change puts streams at risk. */
     enum AffectedServers {
@@ -83,21 +122,29 @@ public enum DestructiveChange {
     private final List<String> settings;
     private final Set<How> how;
     final AffectedServers affectedServers;
-    private final String effect;
+    private final String impact;
+    private final String cause;
     private final String remedy;
 
     /**
      * Creates a constant.
      *
      * @param settings the kinds of settings whose change indicates it, joined by commas; empty if no setting does
-     * @param effect what happens, with braces for the servers or accounts
+     * @param impact the harm, in one sentence; here and in the cause, braces stand for the servers or accounts
      * @param remedy how to make the change without losing a stream
      */
-    DestructiveChange(String settings, Set<How> how, AffectedServers affectedServers, String effect, String remedy) {
+    DestructiveChange(
+            String settings,
+            Set<How> how,
+            AffectedServers affectedServers,
+            String impact,
+            String cause,
+            String remedy) {
         this.settings = List.of(settings.split(", ", -1));
         this.how = how;
         this.affectedServers = affectedServers;
-        this.effect = Messages.joinLines(effect);
+        this.impact = impact;
+        this.cause = Messages.joinLines(cause);
         this.remedy = Messages.joinLines(remedy);
     }
 
@@ -107,9 +154,30 @@ public enum DestructiveChange {
                         && how.contains(s.change().how()));
     }
 
-    /** Describes the risk for the streams of these servers or accounts. */
-    String describeEffect(List<String> affected) {
-        return effect.replace("{}", Messages.quoteAll(affected));
+    /** Describes the harm to the streams of these servers or accounts. */
+    String describeImpact(List<String> affected) {
+        return impact.replace("{}", name(affected));
+    }
+
+    String describeCause(List<String> affected) {
+        return cause.replace("{}", name(affected));
+    }
+
+    private String name(List<String> affected) {
+        String noun = this == ACCOUNT ? "account" : "server";
+        return noun + (affected.size() == 1 ? " " : "s ") + Messages.quoteAll(affected);
+    }
+
+    /** Returns the keys of a topology whose change leads to this one. */
+    Set<String> causingKeys() {
+        return switch (this) {
+            case GATEWAY -> Set.of("gateway");
+            case INTO_A_CLUSTER, OUT_OF_A_CLUSTER -> Set.of("servers", "sites");
+            case JETSTREAM -> Set.of("jetstream");
+            case STORE_DIR -> Set.of("store_dir");
+            case LIMIT -> Set.of("limits");
+            case ACCOUNT -> Set.of("accounts", "jetstream");
+        };
     }
 
     String remedy() {

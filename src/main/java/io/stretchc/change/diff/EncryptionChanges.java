@@ -84,6 +84,6 @@ final class EncryptionChanges {
     private static ClassifiedChange keyChange(String kind, How how) {
         return new ClassifiedChange(
                 new SettingChange(kind, kind, how, "(the key in use)", ""),
-                new ReloadTable.Verdict(/* isReloadable= */ false, "the store is unreadable without its key"));
+                new ReloadTable.Verdict(/* isReloadable= */ false, "the store cannot be read without its key"));
     }
 }

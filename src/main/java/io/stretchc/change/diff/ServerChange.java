@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.json.JsonResult;
 import io.stretchc.release.ReloadTable;
 import java.util.Comparator;
 import java.util.List;
@@ -59,7 +58,15 @@ public record ServerChange(
 
         /** Returns the name that messages use. */
         public String title() {
-            return this == NONE ? "nothing" : JsonResult.word(this);
+            return switch (this) {
+                case NONE -> "none";
+                case RELOAD -> "reload";
+                case RESTART -> "restart";
+                case IMPOSSIBLE -> "not possible";
+                case RENAMED -> "replace";
+                case NEW -> "add";
+                case GONE -> "remove";
+            };
         }
     }
 
@@ -68,7 +75,7 @@ public record ServerChange(
         static ClassifiedChange versionChange(ServerVersion before, ServerVersion after) {
             return new ClassifiedChange(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
-                    new ReloadTable.Verdict(/* isReloadable= */ false, "another program"));
+                    new ReloadTable.Verdict(/* isReloadable= */ false, "a new binary needs a restart"));
         }
 
         static List<ClassifiedChange> classifyAll(
@@ -82,7 +89,7 @@ public record ServerChange(
                 return new ClassifiedChange(
                         change, reloads.verdict(change.kind(), change.how().word(), version));
             }
-            String basis = renamesCluster(change) ? "must never change" : "used from the next start on";
+            String basis = renamesCluster(change) ? "a cluster cannot be renamed" : "takes effect at the next start";
             return new ClassifiedChange(change, new ReloadTable.Verdict(/* isReloadable= */ false, basis));
         }
     }

@@ -34,6 +34,9 @@ final class ServerComparison {
     private final ClusterModel after;
     /** The changed settings of the accounts. */
     final List<ClassifiedChange> accountChanges;
+
+    final List<PermissionChange> permissionChanges;
+
     /** The environment variables that the accounts use, before or after the change. */
     private final SortedSet<String> accountVariables;
 
@@ -47,6 +50,7 @@ final class ServerComparison {
         this.accountChanges = new ArrayList<>(
                 ClassifiedChange.classifyAll(SettingChanges.between(old, now), reloads, before.version()));
         accountChanges.addAll(newVariables(now, SettingChanges.environmentVariables(old)));
+        permissionChanges = PermissionComparison.between(old, now);
         accountVariables = SettingChanges.environmentVariables(old);
         accountVariables.addAll(SettingChanges.environmentVariables(now));
     }
@@ -57,7 +61,7 @@ final class ServerComparison {
      */
     static List<ClassifiedChange> newVariables(ConfBlock now, Set<String> known) {
         var restart =
-                new ReloadTable.Verdict(/* isReloadable= */ false, "a server reads its environment when it starts");
+                new ReloadTable.Verdict(/* isReloadable= */ false, "environment variables are only read at startup");
         return SettingChanges.environmentVariables(now).stream()
                 .filter(v -> !known.contains(v) && !now.containsKey("include"))
                 .map(v -> new ClassifiedChange(
@@ -141,8 +145,7 @@ final class ServerComparison {
         HostPort address = added.clientAddress();
         for (ServerModel server : removed) {
             if (address.equals(server.clientAddress())) {
-                return new Former(
-                        server.name(), /* sameAddress= */ true, "both have the address " + Messages.quote(address));
+                return new Former(server.name(), /* sameAddress= */ true, "same address, " + Messages.quote(address));
             }
         }
         List<ServerModel> removedInSite = removed.stream()
@@ -155,7 +158,7 @@ final class ServerComparison {
         if (removedInSite.size() != 1 || joining != 1 || added.site() == null) {
             return null;
         }
-        String evidence = "one server of the site " + Messages.quote(added.site()) + " goes, and one comes";
+        String evidence = "the only server replaced in site " + Messages.quote(added.site());
         return new Former(removedInSite.get(0).name(), /* sameAddress= */ false, evidence);
     }
 }

@@ -149,7 +149,7 @@ final class SnapshotComparison {
                 settings.add(new ClassifiedChange(
                         SettingChange.changed(DIGEST, runningDigest, digest),
                         new ReloadTable.Verdict(
-                                /* isReloadable= */ false, "the snapshot does not say which setting differs")));
+                                /* isReloadable= */ false, "only the digest differs, so the setting is unknown")));
                 EncryptionChanges.unverified(compiled).ifPresent(settings::add);
             }
         }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the total size of these replicas; 0 without a snapshot
  * @param observed whether its peers are known from a snapshot
  * @param settings the settings that differ, except for the number of replicas
+ * @param definition what a new stream stores, and where; null for other kinds of change
  */
 public record StreamChange(
         @JsonProperty("account") String account,
@@ -27,7 +28,8 @@ public record StreamChange(
         @JsonProperty("copies") int copies,
         @JsonProperty("bytes") long bytes,
         @JsonProperty("observed") boolean observed,
-        @JsonProperty("settings") List<SettingChange> settings) {
+        @JsonProperty("settings") List<SettingChange> settings,
+        @JsonProperty("definition") @Nullable Definition definition) {
     /** Whether a stream is added, removed or changed. */
     public enum Kind {
         @JsonProperty("new")
@@ -48,6 +50,24 @@ public record StreamChange(
     public record Replicas(
             @JsonProperty("before") int before,
             @JsonProperty("after") int after) {}
+
+    /**
+     * What a new stream stores, and where.
+     *
+     * @param origins the names of the streams that it mirrors or sources
+     * @param placementTags the tags that its servers must have; empty for any server
+     * @param sites the sites of these servers
+     */
+    public record Definition(
+            @JsonProperty("subjects") List<String> subjects,
+            @JsonProperty("origins") List<String> origins,
+            @JsonProperty("placement_tags") List<String> placementTags,
+            @JsonProperty("sites") List<SiteName> sites) {}
+
+    /** Returns {@code ACCOUNT/STREAM}. */
+    public String path() {
+        return account + "/" + name;
+    }
 
     boolean hasDifference() {
         return kind != Kind.CHANGED

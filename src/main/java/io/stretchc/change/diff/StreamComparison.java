@@ -80,7 +80,7 @@ final class StreamComparison {
             RaftGroup to = Objects.requireNonNull(newGroups.get(id));
             boolean isNew = before == null ? state == null : oldSpec == null;
             if (isNew) {
-                changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas())));
+                changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas()), define(stream, to)));
             } else if (oldSpec == null) {
                 List<SettingChange> settings = liveDifferences(Objects.requireNonNull(state), stream);
                 changes.add(observedChange(state, stream.replicas(), null, to.servers(), settings));
@@ -100,7 +100,7 @@ final class StreamComparison {
         });
         old.forEach((id, stream) -> {
             if (!newSpecs.containsKey(id)) {
-                changes.add(addedOrRemoved(id, Kind.GONE, new Replicas(stream.replicas(), 0)));
+                changes.add(addedOrRemoved(id, Kind.GONE, new Replicas(stream.replicas(), 0), null));
             }
         });
         changes.removeIf(c -> !c.hasDifference());
@@ -137,9 +137,32 @@ final class StreamComparison {
         return new HashSet<>(ServerModel.names(topology.backbone().votersMatching(tags)));
     }
 
-    private static StreamChange addedOrRemoved(StreamId id, Kind kind, Replicas replicas) {
+    private static StreamChange addedOrRemoved(
+            StreamId id, Kind kind, Replicas replicas, StreamChange.@Nullable Definition definition) {
         return new StreamChange(
-                id.account(), id.name(), kind, replicas, List.of(), null, 0, 0, /* observed= */ false, List.of());
+                id.account(),
+                id.name(),
+                kind,
+                replicas,
+                List.of(),
+                null,
+                0,
+                0,
+                /* observed= */ false,
+                List.of(),
+                definition);
+    }
+
+    /** A stream with neither subjects nor origins listens on its own name. */
+    private StreamChange.Definition define(StreamSpec stream, RaftGroup group) {
+        List<String> origins =
+                stream.config().origins().stream().map(StreamSpec.Origin::name).toList();
+        List<String> subjects = stream.config().subjects();
+        return new StreamChange.Definition(
+                subjects.isEmpty() && origins.isEmpty() ? List.of(stream.name().text()) : subjects,
+                origins,
+                after.source().placementTags(stream),
+                after.backbone().sitesOf(group.servers()));
     }
 
     /** Returns the change of a stream whose peers are unknown, for its worst possible placement. */
@@ -164,7 +187,8 @@ final class StreamComparison {
                 copies,
                 0,
                 /* observed= */ false,
-                settings);
+                settings,
+                null);
     }
 
     /**
@@ -201,7 +225,8 @@ final class StreamComparison {
                 copies,
                 bytes,
                 /* observed= */ true,
-                settings);
+                settings,
+                null);
     }
 
     private static @Nullable Move findSiteMove(List<SiteName> from, List<SiteName> to) {

@@ -28,7 +28,15 @@ import org.jspecify.annotations.Nullable;
 public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     /** Returns what happens to which streams. */
     public String sentence() {
-        return change.describeEffect(affected);
+        return impact() + " " + cause();
+    }
+
+    String impact() {
+        return change.describeImpact(affected);
+    }
+
+    String cause() {
+        return change.describeCause(affected);
     }
 
     /** Returns how to make the change without losing the streams. */

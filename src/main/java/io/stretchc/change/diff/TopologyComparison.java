@@ -52,7 +52,7 @@ public record TopologyComparison(
             changedStandbys += comparison.countChangedStandbys();
             List<ServerChange.ClassifiedChange> settings = comparison.accountChanges;
             if (!settings.isEmpty()) {
-                accounts.add(new TopologyDiff.Accounts(cluster.name(), settings));
+                accounts.add(new TopologyDiff.Accounts(cluster.name(), settings, comparison.permissionChanges));
             }
         }
         for (ClusterModel cluster : before.leafClusters()) {
@@ -67,6 +67,13 @@ public record TopologyComparison(
         warnings.addAll(ChangeWarnings.of(before, after, servers, accounts, streams));
         SurvivalTable survivalBefore = survival.apply(before);
         SurvivalTable survivalAfter = survival.apply(after);
+        warnings.addAll(ToleranceComparison.warnings(survivalBefore, survivalAfter));
+        List<LifecycleChange> lifecycle = LifecycleChange.between(
+                before.source().lifecycle(), after.source().lifecycle());
+        if (!lifecycle.isEmpty()) {
+            List<String> keys = lifecycle.stream().map(LifecycleChange::key).toList();
+            warnings.add(new Warning(new WarningCause.LifecycleChanged(keys)));
+        }
         ServerVersion runningVersion = before.backbone().version();
         return new TopologyDiff(
                 after.backbone().name(),
@@ -75,6 +82,7 @@ public record TopologyComparison(
                 changedStandbys,
                 accounts,
                 streams,
+                lifecycle,
                 survivalBefore,
                 survivalAfter,
                 warnings);
@@ -145,6 +153,7 @@ public record TopologyComparison(
                 0,
                 List.of(),
                 streams,
+                List.of(),
                 survivalBefore,
                 survivalAfter,
                 warnings);
@@ -170,6 +179,7 @@ public record TopologyComparison(
                 runningVersion,
                 servers,
                 0,
+                List.of(),
                 List.of(),
                 List.of(),
                 survivalAfter,

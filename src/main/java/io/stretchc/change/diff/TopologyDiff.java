@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedStandbys the number of configurations of standby servers that differ
  * @param accounts the changed settings of accounts, by cluster
  * @param streams the streams that change
+ * @param lifecycle the changed keys of {@code lifecycle}
  * @param before what the cluster survives before the change
  * @param after what it survives after the change
  */
@@ -29,11 +30,17 @@ public record TopologyDiff(
         int changedStandbys,
         List<Accounts> accounts,
         List<StreamChange> streams,
+        List<LifecycleChange> lifecycle,
         SurvivalTable before,
         SurvivalTable after,
         List<Warning> warnings) {
-    /** The changed settings of the accounts of one cluster. */
-    public record Accounts(String cluster, List<ServerChange.ClassifiedChange> settings) {}
+    /**
+     * The changed settings of the accounts of one cluster.
+     *
+     * @param permissions the old and new values of those settings that grant or deny access to subjects
+     */
+    public record Accounts(
+            String cluster, List<ServerChange.ClassifiedChange> settings, List<PermissionChange> permissions) {}
 
     /** Adds a warning for each finding that the topology did not have before. */
     public TopologyDiff with(List<Diagnostic> findings, List<Diagnostic> previousFindings) {
@@ -59,7 +66,7 @@ public record TopologyDiff(
     private TopologyDiff with(List<ServerChange> others, Stream<Warning> additionalWarnings) {
         List<Warning> all = Stream.concat(warnings.stream(), additionalWarnings).toList();
         return new TopologyDiff(
-                cluster, runningVersion, others, changedStandbys, accounts, streams, before, after, all);
+                cluster, runningVersion, others, changedStandbys, accounts, streams, lifecycle, before, after, all);
     }
 
     /** Returns the warnings about files and variables, which matter even if nothing differs. */
@@ -70,6 +77,19 @@ public record TopologyDiff(
                 .toList();
     }
 
+    /** Returns the warnings of one severity. */
+    public List<Warning> warnings(Warning.Severity severity) {
+        return warnings.stream().filter(w -> w.severity() == severity).toList();
+    }
+
+    /** Returns whether a reviewer has anything to read, even if the cluster itself does not change. */
+    public boolean needsReview() {
+        return hasDifferences()
+                || !lifecycle.isEmpty()
+                || !warnings(Warning.Severity.CRITICAL).isEmpty();
+    }
+
+    /** Returns whether servers, accounts or streams must change. */
     public boolean hasDifferences() {
         return changedStandbys > 0
                 || !accounts.isEmpty()

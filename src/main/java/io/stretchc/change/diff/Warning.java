@@ -1,23 +1,23 @@
 package io.stretchc.change.diff;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.stretchc.compiler.resolve.ClusterModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
 /** Something that a reviewer must know before a change is applied. */
-@JsonPropertyOrder({"kind", "text"})
-public record Warning(@JsonIgnore WarningCause cause) {
-    @JsonProperty("kind")
+public record Warning(WarningCause cause) {
+
     public Kind kind() {
         return cause.kind();
     }
 
+    public Severity severity() {
+        return cause.severity();
+    }
+
     /** Returns what happens, and what to do about it. */
-    @JsonProperty("text")
     public String text() {
         return cause.describe();
     }
@@ -31,7 +31,19 @@ public record Warning(@JsonIgnore WarningCause cause) {
                 : Optional.of(new Warning(new WarningCause.NewSecretFiles(List.copyOf(files))));
     }
 
-    /** The kinds of warnings, in the order in which they are listed. */
+    /** How much attention a warning needs, the most first. */
+    public enum Severity {
+        /** The change destroys data or loses fault tolerance. */
+        @JsonProperty("critical")
+        CRITICAL,
+        /** The change can disrupt clients, or needs a manual step. */
+        @JsonProperty("warning")
+        WARNING,
+        @JsonProperty("info")
+        INFO
+    }
+
+    /** What a warning is about. */
     public enum Kind {
         /** nats-server would delete existing streams, or no longer serve them. */
         @JsonProperty("streams")
@@ -64,11 +76,17 @@ public record Warning(@JsonIgnore WarningCause cause) {
         VARIABLE,
         /** Something could not be compared. */
         @JsonProperty("unseen")
-        UNSEEN;
+        UNSEEN,
+        /** A failure that the cluster survived, or could recover from, now does more harm. */
+        @JsonProperty("fault_tolerance")
+        FAULT_TOLERANCE,
+        /** The commands that operate the servers change. */
+        @JsonProperty("lifecycle")
+        LIFECYCLE;
 
-        /** Returns whether a warning of this kind means that something differs. */
+        /** Returns whether a warning of this kind means, by itself, that the cluster must change. */
         boolean isDifference() {
-            return this != FILES && this != VARIABLE && this != UNSEEN;
+            return this != FILES && this != VARIABLE && this != UNSEEN && this != FAULT_TOLERANCE && this != LIFECYCLE;
         }
     }
 }

@@ -4,12 +4,17 @@ import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.UnreadableVariable;
 import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Upgrades;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What a {@link Warning} is about, with the values from which its text is derived. */
 public sealed interface WarningCause {
@@ -18,33 +23,109 @@ public sealed interface WarningCause {
     /** Returns what happens, and what to do about it. */
     String describe();
 
+    default Warning.Severity severity() {
+        return Warning.Severity.WARNING;
+    }
+
+    /** A change that destroys data or loses fault tolerance. A review fails until it is acknowledged. */
+    sealed interface Critical extends WarningCause {
+        /** Returns the harm, in one sentence. */
+        String impact();
+
+        /** Returns the cause of the harm, and how to avoid it. */
+        String detail();
+
+        /** Returns the readable part of the id with which the finding is acknowledged. */
+        String idPrefix();
+
+        /** Returns the values that an acknowledgement covers. If one of them changes, so does the id. */
+        List<?> facts();
+
+        /** Returns the keys of a topology whose change is the likely cause. */
+        Set<String> causingKeys();
+
+        /** Returns the streams whose declarations may be the cause, each as {@code account/name}. */
+        default List<String> streams() {
+            return List.of();
+        }
+
+        @Override
+        default Warning.Severity severity() {
+            return Warning.Severity.CRITICAL;
+        }
+
+        @Override
+        default String describe() {
+            return impact() + " " + detail();
+        }
+    }
+
     /** nats-server would delete streams, or no longer serve them. */
-    record StreamsEndangered(StreamsAtRisk risk) implements WarningCause {
+    record StreamsEndangered(StreamsAtRisk risk) implements Critical {
         @Override
         public Kind kind() {
             return Kind.STREAMS;
         }
 
         @Override
-        public String describe() {
-            return risk.sentence() + " " + risk.remedy();
+        public String impact() {
+            return risk.impact();
+        }
+
+        @Override
+        public String detail() {
+            return risk.cause() + " " + risk.remedy();
+        }
+
+        @Override
+        public String idPrefix() {
+            return "streams-at-risk";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(risk.change().name(), risk.affected());
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return risk.change().causingKeys();
         }
     }
 
     /** Servers lose the key with which their stores are encrypted. */
-    record EncryptionKeyLost(List<ServerName> servers) implements WarningCause {
+    record EncryptionKeyLost(List<ServerName> servers) implements Critical {
         @Override
         public Kind kind() {
             return Kind.STREAMS;
         }
 
         @Override
-        public String describe() {
-            return Messages.format("""
-                    %s could no longer read [its store|their stores]: the JetStream encryption key is removed or
-                    replaced. To rotate it, set the new key as `key` and the old one as `prev_key` (2.10 and later),
-                    apply that, and then remove `prev_key`. To end encryption, add new servers without a key, and
-                    then remove the old ones.""", servers);
+        public String impact() {
+            return "The encrypted data on " + named("server", servers) + " would become unreadable.";
+        }
+
+        @Override
+        public String detail() {
+            return Messages.joinLines("""
+                    The JetStream encryption key is removed or replaced. To rotate it (2.10 and later), set the new
+                    key as `key` and the old one as `prev_key`, apply, and then remove `prev_key`. To turn
+                    encryption off, add new servers without a key, and then remove the old ones.""");
+        }
+
+        @Override
+        public String idPrefix() {
+            return "encryption-key";
+        }
+
+        @Override
+        public List<?> facts() {
+            return servers;
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("extra");
         }
     }
 
@@ -58,25 +139,44 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    %s may be unable to read [its store|their stores] after a restart: the configuration differs in
-                    a setting that servers do not report, which may be the JetStream encryption key. Plan again with
-                    `--from` and the topology or the configurations that run now.""", servers);
+                    The encrypted data on %s may be unreadable after a restart. The configuration differs in a
+                    setting that servers do not report, which may be the JetStream encryption key. Create the plan
+                    again with `--from`, naming the topology or the configuration files that are deployed now.""", named("server", servers));
         }
     }
 
     /** The cluster gets another name. */
-    record ClusterRenamed(String before, String after) implements WarningCause {
+    record ClusterRenamed(String before, String after) implements Critical {
         @Override
         public Kind kind() {
             return Kind.CLUSTER_NAME;
         }
 
         @Override
-        public String describe() {
+        public String impact() {
+            return "All streams would become unavailable.";
+        }
+
+        @Override
+        public String detail() {
             return Messages.format("""
-                    The name of the cluster changes from `%s` to `%s`. Servers accept that and then no longer find
-                    their streams. Keep the name; for another one, build a new cluster beside this one and move the
-                    streams there.""", before, after);
+                    The cluster name changes from `%s` to `%s`, and servers do not find their streams under a new
+                    name. Keep the name, or build a new cluster and migrate the streams to it.""", before, after);
+        }
+
+        @Override
+        public String idPrefix() {
+            return "cluster-name";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(before, after);
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("cluster");
         }
     }
 
@@ -90,8 +190,8 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    The JetStream domain changes from %s to %s. Mirrors, sources and clients that name the old
-                    domain no longer reach the streams. Change them in the same hour.""", quoteOrNone(before), quoteOrNone(after));
+                    Mirrors, sources and clients that use the old JetStream domain will lose access to the streams.
+                    The domain changes from %s to %s. Update them in the same maintenance window.""", quoteOrNone(before), quoteOrNone(after));
         }
     }
 
@@ -105,9 +205,9 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    The unique tag changes from %s to %s. When a stream is placed, only the value of the meta leader
-                    counts. Create and move no stream until all servers were restarted, and restart the meta leader
-                    last.""", quoteOrNone(before), quoteOrNone(after));
+                    Streams may be placed by the wrong rule during the rolling restart. The unique tag changes from
+                    %s to %s, and placement uses only the meta leader's value. Restart the meta leader last, and do
+                    not create or move streams until then.""", quoteOrNone(before), quoteOrNone(after));
         }
     }
 
@@ -120,23 +220,28 @@ public sealed interface WarningCause {
 
         @Override
         public String describe() {
-            String advice = Upgrades.isUpgrade(before, after) ? describeUpgrade() : Messages.joinLines("""
-                    Servers of an older release do not serve streams and consumers with settings that only the newer
-                    one has, so restart one first, and look at its streams.""");
+            String procedure = Upgrades.isUpgrade(before, after) ? describeUpgrade() : describeDowngrade();
             return Messages.format("""
-                    The release changes from %s to %s. %s Create, scale and move no stream until all servers run %s.""", before, after, advice, after);
+                    %s Do not create, scale or move streams until all servers run %s.""", procedure, after);
+        }
+
+        private String describeDowngrade() {
+            return Messages.format("""
+                    nats-server is downgraded from %s to %s. The older version does not serve streams and consumers
+                    that use newer settings, so restart one server first and check its streams.""", before, after);
         }
 
         private String describeUpgrade() {
             List<ServerVersion> path = Upgrades.path(before, after);
-            String first =
-                    "`stretchc plan --release " + after + "` restarts one server at a time, the meta leader last.";
+            String upgrade = Messages.format("""
+                    nats-server is upgraded from %s to %s. `stretchc plan TOPOLOGY --upgrade-to %s` plans a rolling
+                    restart, with the meta leader last.""", before, after, after);
             if (path.size() == 1) {
-                return first;
+                return upgrade;
             }
             String harm = Upgrades.describeIncompatibility(before, after).orElseThrow();
             return Messages.format("""
-                    %s All servers run %s in between: %s and %s must not run side by side, since %s.""", first, path.get(0), before, after, harm);
+                    %s All servers are upgraded to %s first. %s and %s must not run in one cluster, because %s.""", upgrade, path.get(0), before, after, harm);
         }
     }
 
@@ -148,10 +253,15 @@ public sealed interface WarningCause {
         }
 
         @Override
+        public Warning.Severity severity() {
+            return Warning.Severity.INFO;
+        }
+
+        @Override
         public String describe() {
             return Messages.joinLines("""
-                    These are the names that a plan gives to the servers of a site that comes back. If it has done
-                    so, they run already, and nothing else changes.""");
+                    The new server names are those of replacements, which a plan starts when it rebuilds a lost
+                    site. If that plan was applied, these servers already run and nothing else changes.""");
         }
     }
 
@@ -165,10 +275,10 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             String ports =
-                    sharesAddress ? " Both run for a while, so the new one needs ports or a host of its own." : "";
+                    sharesAddress ? " Both run at the same time, so the new server needs its own host or ports." : "";
             return Messages.format("""
-                    %s renamed. For the cluster that is a new server, and the old one leaves: `stretchc plan` starts
-                    the new one, moves the streams to it, and then removes the old one.%s""", count == 1 ? "A server is" : count + " servers are", ports);
+                    %s [server is|servers are] renamed. A rename replaces the server: the plan starts the new one,
+                    moves the streams to it, and then removes the old one.%s""", count, ports);
         }
     }
 
@@ -180,10 +290,15 @@ public sealed interface WarningCause {
         }
 
         @Override
+        public Warning.Severity severity() {
+            return Warning.Severity.INFO;
+        }
+
+        @Override
         public String describe() {
             return Messages.format("""
-                    %s servers join and %s leave. `stretchc plan` changes one at a time, and waits until all members
-                    are current.""", joining, leaving);
+                    %s [server joins|servers join] and %s [leaves|leave] the cluster. The plan changes one server at
+                    a time, and waits until all peers are current.""", joining, leaving);
         }
     }
 
@@ -195,11 +310,15 @@ public sealed interface WarningCause {
         }
 
         @Override
+        public Warning.Severity severity() {
+            return Warning.Severity.INFO;
+        }
+
+        @Override
         public String describe() {
             return Messages.joinLines("""
-                    A server that reads its new list of routes closes its routes to servers that are no longer in
-                    it, even if they run. `stretchc plan` reloads the list when they have left. If you change the
-                    servers by hand, do the same.""");
+                    If you remove servers manually, reload the others only afterwards. A reload closes the routes
+                    that are no longer listed, even to running servers. A plan already uses this order.""");
         }
     }
 
@@ -213,9 +332,9 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.joinLines("""
-                    Servers read a new list of routes together with other settings, while servers that the list no
-                    longer has still run. Their routes are closed, and streams can pause for some seconds. To avoid
-                    that, make two changes, and apply each: first the settings, then the servers.""");
+                    Streams may pause for a few seconds. Servers reload other settings together with a shorter route
+                    list, which closes their routes to the leaving servers too early. To avoid this, apply two
+                    separate changes: first the settings, then the removal of the servers.""");
         }
     }
 
@@ -229,7 +348,7 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    %s [does|do] not answer, and [is|are] not compared.""", servers);
+                    Unreachable servers were not compared: %s.""", servers);
         }
     }
 
@@ -243,9 +362,9 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.joinLines("""
-                    The login of the routes changes. The first server with the new login would be cut off from the
-                    others. Make two changes of it, and apply each: first remove `authorization`, then declare the
-                    new login.""");
+                    The route credentials cannot be changed in one step. The first server with the new credentials
+                    would be partitioned from the others. Apply two separate changes: first remove `authorization`,
+                    then add it with the new credentials.""");
         }
     }
 
@@ -259,10 +378,9 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.joinLines("""
-                    The CA and the certificates of the routes change at once. Servers with the old ones and servers
-                    with the new ones would refuse each other's connections. Make three changes of it, and apply
-                    each: first a `ca_file` that contains both CAs, then the new certificates, then a `ca_file` with
-                    the new CA only.""");
+                    The CA and the certificates of the routes cannot be changed in one step. Updated servers and the
+                    others would reject each other's connections. Apply three separate changes: a `ca_file` with
+                    both CAs, then the new certificates, then a `ca_file` with only the new CA.""");
         }
     }
 
@@ -276,9 +394,9 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.joinLines("""
-                    The routes change between TLS and plain connections, and servers restart for other settings. A
-                    server that restarts meanwhile would be cut off from the others. Change `tls` alone first, and
-                    apply that: servers take it by a reload, and keep their routes.""");
+                    Route TLS cannot be turned on or off in a change that also restarts servers. A restarted server
+                    would be partitioned from the others. Apply the change of `tls` on its own first: it only needs
+                    a reload, which keeps the routes open.""");
         }
     }
 
@@ -292,8 +410,8 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    Addresses change on %s. Give clients, contexts, leaf nodes and gateways the new ones before the
-                    old ones close.""", servers);
+                    Connections to the old addresses of %s will fail. Give the new addresses to clients, contexts,
+                    leaf nodes and gateways before you apply this change.""", named("server", servers));
         }
     }
 
@@ -306,7 +424,7 @@ public sealed interface WarningCause {
 
         @Override
         public String describe() {
-            return describeLoweredLimit(change, " on " + Messages.quoteAll(servers));
+            return describeLoweredLimit(change, "on " + named("server", servers));
         }
     }
 
@@ -319,22 +437,162 @@ public sealed interface WarningCause {
 
         @Override
         public String describe() {
-            return describeLoweredLimit(change, " in " + Messages.quote(cluster));
+            return describeLoweredLimit(change, "in cluster " + Messages.quote(cluster));
         }
     }
 
-    /** New limits may delete messages of streams, each given as {@code account/name}. */
-    record StreamLimitsLowered(List<String> streams) implements WarningCause {
+    /** Identical new limits may delete messages of these streams, each given as {@code account/name}. */
+    record StreamLimitsLowered(List<String> streams, List<SettingChange> changes) implements Critical {
         @Override
         public Kind kind() {
             return Kind.LIMITS;
         }
 
         @Override
+        public String impact() {
+            return "Messages of " + named("stream", streams) + " may be permanently deleted.";
+        }
+
+        @Override
+        public String detail() {
+            String values = changes.stream().map(SettingChange::describe).collect(Collectors.joining(", "));
+            return Messages.format("""
+                    As soon as this change is applied, nats-server deletes the messages that the new settings do not
+                    retain: %s. To keep them, first run `stretchc backup TOPOLOGY --out DIR`.""", values);
+        }
+
+        @Override
+        public String idPrefix() {
+            return "message-deletion";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(
+                    streams,
+                    changes.stream()
+                            .map(c -> List.of(c.name(), c.before(), c.after()))
+                            .toList());
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return changes.stream().map(SettingChange::name).collect(Collectors.toSet());
+        }
+    }
+
+    /** Streams, each given as {@code account/name}, no longer tolerate the same failures. */
+    record StreamToleranceLost(List<String> streams, List<ToleranceLoss> losses) implements Critical {
+        @Override
+        public Kind kind() {
+            return Kind.FAULT_TOLERANCE;
+        }
+
+        @Override
+        public String impact() {
+            return "Fault tolerance is reduced for " + named("stream", streams) + ".";
+        }
+
+        @Override
+        public String detail() {
+            return ToleranceLoss.describe(losses);
+        }
+
+        @Override
+        public String idPrefix() {
+            return "stream-tolerance";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(streams, ToleranceLoss.facts(losses));
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("replicas", "placement", "placements", "tags", "servers", "sites");
+        }
+    }
+
+    /** The meta group no longer tolerates failures that it did before. */
+    record MetaToleranceLost(List<ToleranceLoss> losses) implements Critical {
+        @Override
+        public Kind kind() {
+            return Kind.FAULT_TOLERANCE;
+        }
+
+        @Override
+        public String impact() {
+            return "Fault tolerance is reduced for the meta group.";
+        }
+
+        @Override
+        public String detail() {
+            return ToleranceLoss.describe(losses)
+                    + " Without a meta quorum, streams and consumers cannot be created or changed.";
+        }
+
+        @Override
+        public String idPrefix() {
+            return "meta-tolerance";
+        }
+
+        @Override
+        public List<?> facts() {
+            return ToleranceLoss.facts(losses);
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("servers", "sites", "jetstream");
+        }
+    }
+
+    /** There is no longer a failover plan for the loss of a site. */
+    record RecoveryLost(SiteName site, String obstacle) implements Critical {
+        @Override
+        public Kind kind() {
+            return Kind.FAULT_TOLERANCE;
+        }
+
+        @Override
+        public String impact() {
+            return "The topology no longer provides for recovery from the loss of site " + Messages.quote(site) + ".";
+        }
+
+        @Override
+        public String detail() {
+            return obstacle;
+        }
+
+        @Override
+        public String idPrefix() {
+            return "site-recovery";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(site);
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("servers", "sites", "arbiters", "stand_ins", "recovery", "server_version", "fallbacks");
+        }
+    }
+
+    /** Settings of {@code lifecycle} change. */
+    record LifecycleChanged(List<String> keys) implements WarningCause {
+        @Override
+        public Kind kind() {
+            return Kind.LIFECYCLE;
+        }
+
+        @Override
         public String describe() {
             return Messages.format("""
-                    nats-server deletes the messages that are beyond the new limits of %s, as soon as the change is
-                    applied. `stretchc backup` keeps them.""", Messages.quoteAll(streams));
+                    `apply` will operate servers differently: %s [changes|change] under `lifecycle`. These commands
+                    run with your production credentials, so review them like code.""", keys);
         }
     }
 
@@ -348,9 +606,9 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    nats-server %s does not change `%s` of a stream, so `stretchc plan` refuses the change of %s.
-                    Declare the value that [it has|they have]. Or create a stream with another name, copy the
-                    messages into it (`sources`), and then delete the old one.""", version, setting, streams);
+                    This change of %s cannot be applied: nats-server %s cannot update `%s` of an existing stream.
+                    Restore the previous value. Or add a stream with a new name, copy the messages with `sources`,
+                    and then delete the old stream.""", named("stream", streams), version, setting);
         }
     }
 
@@ -359,6 +617,13 @@ public sealed interface WarningCause {
         @Override
         public Kind kind() {
             return Kind.FINDING;
+        }
+
+        @Override
+        public Warning.Severity severity() {
+            // An `accept` entry that is no longer needed does no harm.
+            boolean isHarmless = finding.severity() == Severity.HINT || finding.code() == Code.TP111;
+            return isHarmless ? Warning.Severity.INFO : Warning.Severity.WARNING;
         }
 
         @Override
@@ -377,9 +642,8 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    The new configurations include files that the former ones do not: %s. Put them beside
-                    `accounts.conf` on each host first: without them, a server refuses to reload, and does not
-                    start.""", files);
+                    Servers will fail to reload or start without these new secret files: %s. Copy them next to
+                    `accounts.conf` on each host first.""", files);
         }
     }
 
@@ -393,8 +657,8 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    The compiled configurations read files that these do not: %s. Copy them to each host first:
-                    without them, a server refuses to reload, and does not start.""", files);
+                    Servers will fail to reload or start without these files, which only the compiled configurations
+                    use: %s. Copy them to each host first.""", files);
         }
     }
 
@@ -432,10 +696,15 @@ public sealed interface WarningCause {
         }
 
         @Override
+        public Warning.Severity severity() {
+            return Warning.Severity.INFO;
+        }
+
+        @Override
         public String describe() {
             return Messages.format("""
-                    The snapshot has only some of the settings of %s. Other settings may differ too, and changing
-                    them may need a restart. `stretchc verify --config FILE` compares all settings.""", servers);
+                    Only the reported settings of %s were compared. Other settings may differ too, and may need a
+                    restart. To compare all settings, run `stretchc verify TOPOLOGY --config FILE`.""", named("server", servers));
         }
     }
 
@@ -443,7 +712,13 @@ public sealed interface WarningCause {
         String before = change.formatValue(change.before());
         String after = change.formatValue(change.after());
         return Messages.format("""
-                    The limit `%s` shrinks from %s to %s%s. Check first that less is in use.""", change.name(), before, after, where);
+                The limit `%s` is lowered from %s to %s %s. Check that current usage is below the new
+                limit.""", change.name(), before, after, where);
+    }
+
+    /** Lists names after their noun, as in "servers `a`, `b`". */
+    private static String named(String noun, List<?> names) {
+        return noun + (names.size() == 1 ? " " : "s ") + Messages.quoteAll(names);
     }
 
     private static String quoteOrNone(String value) {

@@ -7,7 +7,7 @@ import io.stretchc.release.Quorum;
 public enum GroupOutcome {
     /** A quorum survives, and the group continues by itself. */
     @JsonProperty("survives")
-    SURVIVES("survives"),
+    SURVIVES("available"),
     /**
      * The quorum is lost, so nothing can be written, but a stream with {@code allow_direct} or {@code mirror_direct}
      * still answers direct gets from a surviving replica. A replica of an R3 stream did so for more than 80 s, to the

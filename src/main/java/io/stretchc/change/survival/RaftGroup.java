@@ -36,6 +36,9 @@ public record RaftGroup(
         CONSUMER
     }
 
+    /** Separates the names of a stream and its consumer. Neither can contain {@code >}. */
+    static final String CONSUMER_SEPARATOR = " > ";
+
     public RaftGroup {
         size = Math.min(size, slots.size());
     }
@@ -55,6 +58,16 @@ public record RaftGroup(
             Kind kind, String account, String name, Collection<ServerName> members, boolean directReads) {
         List<Set<ServerName>> places = members.stream().map(Set::of).toList();
         return new RaftGroup(kind, account, name, members.size(), places, directReads);
+    }
+
+    /** Returns the name of the stream, or of the stream of a consumer. */
+    public String streamName() {
+        return name.split(CONSUMER_SEPARATOR, 2)[0];
+    }
+
+    /** Returns the name of the consumer; only for that kind of group. */
+    public String consumerName() {
+        return name.split(CONSUMER_SEPARATOR, 2)[1];
     }
 
     /** Returns whether it is known on which servers the peers are. */
@@ -86,6 +99,11 @@ public record RaftGroup(
     /** Returns the outcome of a loss for the worst possible placement. */
     public GroupOutcome outcome(Set<ServerName> lost) {
         return GroupOutcome.of(size, survivorsAtWorst(lost), directReads);
+    }
+
+    /** Returns the outcome of losing a number of the group's peers. */
+    public GroupOutcome outcomeOfLosing(int peers) {
+        return outcome(Math.max(0, size - peers));
     }
 
     GroupOutcome outcome(int survivors) {

@@ -53,7 +53,7 @@ public final class RaftGroups {
             for (ConsumerState consumer : stream.consumers()) {
                 List<ServerName> consumerPeers = namesOf(consumer.members(), topology);
                 if (consumer.durable() && !consumerPeers.isEmpty()) {
-                    String name = stream.name() + " > " + consumer.name();
+                    String name = stream.name() + RaftGroup.CONSUMER_SEPARATOR + consumer.name();
                     groups.add(RaftGroup.onServers(
                             Kind.CONSUMER, stream.account(), name, consumerPeers, /* directReads= */ false));
                 }

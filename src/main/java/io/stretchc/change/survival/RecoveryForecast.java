@@ -17,7 +17,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forecasts the plans that {@code plan recover} would create after losses that have not happened.
+ * Forecasts the plans that {@code plan --lost} would create after losses that have not happened.
  *
  * @param observed the observed cluster; null to take it as declared
  */
@@ -49,19 +49,18 @@ public record RecoveryForecast(
 
     private static SurvivalTable.Recovery summarize(@Nullable PlanResult result, ToIntFunction<Plan> stepCounter) {
         if (result == null) {
-            return SurvivalTable.Recovery.withoutPlan("not planned: the topology has no `server_version`");
+            return SurvivalTable.Recovery.withoutPlan("unknown without `server_version`");
         }
         if (result instanceof PlanResult.Planned planned) {
             Technique technique = planned.plan().strategy().technique();
             int steps = stepCounter.applyAsInt(planned.plan());
-            String method = technique == null ? "" : "by " + technique.title();
+            String method = technique == null ? "" : "using " + technique.title();
             String text = steps + " steps" + (method.isEmpty() ? "" : ", " + method);
-            return new SurvivalTable.Recovery(steps, text, method);
+            return new SurvivalTable.Recovery(steps, text, method, null);
         }
-        String reason = result instanceof PlanResult.Refused refused
-                ? "none: " + refused.reasons().get(0).problem()
-                : "none needed";
-        return SurvivalTable.Recovery.withoutPlan(reason);
+        return result instanceof PlanResult.Refused refused
+                ? SurvivalTable.Recovery.refused(refused.reasons().get(0).problem())
+                : SurvivalTable.Recovery.withoutPlan("not needed");
     }
 
     /** Plans the recovery from a loss; empty if the version is unknown. */

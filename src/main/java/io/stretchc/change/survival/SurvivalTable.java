@@ -10,6 +10,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,21 +44,32 @@ public record SurvivalTable(
      */
     public record Row(
             @JsonProperty("effect") SurvivalAnalysis.Effect effect,
-            @JsonProperty("recovery") @Nullable Recovery recovery) {}
+            @JsonProperty("recovery") @Nullable Recovery recovery) {
+        /** Returns why the planner refuses to recover from this loss; empty if it does not. */
+        public Optional<String> recoveryObstacle() {
+            return Optional.ofNullable(recovery).map(Recovery::obstacle);
+        }
+    }
 
     /**
      * The summary of a recovery.
      *
      * @param steps the number of steps of the plan; 0 if there is none
      * @param text the number of steps and the technique, or why there is no plan
-     * @param method the text without the number of steps; empty for a plan without a technique
+     * @param method the text without the number of steps or the obstacle; empty for a plan without a technique
+     * @param obstacle why the planner refuses the recovery; null if it does not
      */
     public record Recovery(
             @JsonProperty("steps") int steps,
             @JsonProperty("text") String text,
-            @JsonIgnore String method) {
+            @JsonIgnore String method,
+            @JsonIgnore @Nullable String obstacle) {
         static Recovery withoutPlan(String reason) {
-            return new Recovery(0, reason, reason);
+            return new Recovery(0, reason, reason, null);
+        }
+
+        static Recovery refused(String obstacle) {
+            return new Recovery(0, "no plan: " + obstacle, "no plan", obstacle);
         }
     }
 

@@ -188,7 +188,9 @@ class TopologyComparisonTest {
         String from = "subjects: [\"foo.>\"]";
 
         assertThat(Diffs.causes(diff(from, from + ", max_msgs: 5", null), Warning.Kind.LIMITS))
-                .containsExactly(new WarningCause.StreamLimitsLowered(List.of("APP/foo")));
+                .containsExactly(new WarningCause.StreamLimitsLowered(
+                        List.of("APP/foo"),
+                        List.of(new SettingChange("max_msgs", "max_msgs", SettingChange.How.ADDED, "", "5"))));
     }
 
     @Test
@@ -316,7 +318,7 @@ class TopologyComparisonTest {
 
         assertThat(List.of(ofFile, ofSnapshot)).allSatisfy(diff -> {
             assertThat(diff.servers()).isNotEmpty();
-            assertThat(TextDiff.render(diff, DiffBaseline.OTHER_TOPOLOGY, Screen.FILE))
+            assertThat(TextDiff.render(diff, ChangeReview.NONE, DiffBaseline.OTHER_TOPOLOGY, Screen.FILE))
                     .contains("`NATS_ADMIN`");
             assertThat(Diffs.causes(diff, Warning.Kind.VARIABLE))
                     .map(c -> ((WarningCause.VariableUnreadable) c).variable())

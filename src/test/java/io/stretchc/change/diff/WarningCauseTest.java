@@ -1,7 +1,6 @@
 package io.stretchc.change.diff;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.stretchc.change.survival.GroupOutcome;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.UnreadableVariable;
@@ -11,7 +10,7 @@ import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Span;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.json.JsonResult;
+import io.stretchc.language.topology.SiteName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,18 +21,11 @@ class WarningCauseTest {
     @Test
     void textOfEveryCauseMatchesTheGolden() {
         String text = examples().stream()
-                .map(cause -> cause.getClass().getSimpleName() + " (" + cause.kind() + ")\n" + cause.describe() + "\n")
+                .map(cause -> cause.getClass().getSimpleName() + " (" + cause.kind() + ", " + cause.severity() + ")\n"
+                        + cause.describe() + "\n")
                 .collect(Collectors.joining("\n"));
 
         new GoldenFile(Path.of("src/test/golden/compiler/change-warnings.txt")).assertMatches(text);
-    }
-
-    @Test
-    void jsonOfAWarningHasOnlyItsKindAndText() {
-        var warning = new Warning(new WarningCause.RoutesDropped());
-
-        assertThat(JsonResult.line(warning))
-                .isEqualTo("{\"kind\":\"membership\",\"text\":" + JsonResult.line(warning.text()) + "}");
     }
 
     private static List<WarningCause> examples() {
@@ -42,6 +34,7 @@ class WarningCauseTest {
         var newer = new ServerVersion(2, 15, 3);
         var limit = new SettingChange("max_payload", "max_payload", SettingChange.How.LOWERED, "2097152", "1048576");
         var location = new ConfBlock.Location("nats.conf", 2, null, /* fromEnvironment= */ false);
+        var site = new ToleranceLoss.OfSite(new SiteName("us"));
         var causes = new ArrayList<WarningCause>();
         for (DestructiveChange change : DestructiveChange.values()) {
             causes.add(new WarningCause.StreamsEndangered(new StreamsAtRisk(change, List.of("n1"))));
@@ -67,7 +60,18 @@ class WarningCauseTest {
                 new WarningCause.AddressesChanged(servers),
                 new WarningCause.ServerLimitLowered(limit, servers),
                 new WarningCause.AccountLimitLowered(limit, "A"),
-                new WarningCause.StreamLimitsLowered(List.of("APP/foo")),
+                new WarningCause.StreamLimitsLowered(
+                        List.of("APP/foo"), List.of(SettingChange.changed("max_msgs", "100", "10"))),
+                new WarningCause.StreamToleranceLost(
+                        List.of("APP/foo"),
+                        List.of(
+                                new ToleranceLoss(site, GroupOutcome.NO_QUORUM, GroupOutcome.LOST),
+                                new ToleranceLoss(
+                                        new ToleranceLoss.OfServers(1), GroupOutcome.SURVIVES, GroupOutcome.LOST))),
+                new WarningCause.MetaToleranceLost(
+                        List.of(new ToleranceLoss(site, GroupOutcome.SURVIVES, GroupOutcome.NO_QUORUM))),
+                new WarningCause.RecoveryLost(site.site(), "Obstacle."),
+                new WarningCause.LifecycleChanged(List.of("stop")),
                 new WarningCause.ImmutableStreamSetting(newer, "storage", List.of("APP/foo")),
                 new WarningCause.NewFinding(
                         Diagnostic.of(Code.DU101, "t.yaml", Span.START, List.of(), "Message.\n\nFix.")),

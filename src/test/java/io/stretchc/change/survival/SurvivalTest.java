@@ -167,9 +167,8 @@ class SurvivalTest {
                     assertThat(forecast.steps())
                             .isEqualTo(plannedResult.plan().steps().size());
                 } else if (fullResult instanceof PlanResult.Refused refused) {
-                    assertThat(forecast.text())
-                            .isEqualTo(forecast.method())
-                            .contains(refused.reasons().get(0).problem());
+                    assertThat(forecast.obstacle())
+                            .isEqualTo(refused.reasons().get(0).problem());
                 }
                 planned.add(fullResult instanceof PlanResult.Planned);
             }

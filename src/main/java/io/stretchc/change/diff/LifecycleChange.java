@@ -1,0 +1,45 @@
+package io.stretchc.change.diff;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.Lifecycle;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A changed key of {@code lifecycle}. A value is a command and its arguments, without secrets; it is empty if the key
+ * is not set.
+ */
+public record LifecycleChange(
+        @JsonProperty("name") String key,
+        @JsonProperty("before") List<String> before,
+        @JsonProperty("after") List<String> after) {
+
+    static List<LifecycleChange> between(Lifecycle before, Lifecycle after) {
+        Map<String, List<String>> oldValues = valuesByKey(before);
+        var changes = new ArrayList<LifecycleChange>();
+        valuesByKey(after).forEach((key, value) -> {
+            List<String> old = oldValues.getOrDefault(key, List.of());
+            if (!old.equals(value)) {
+                changes.add(new LifecycleChange(key, CommandRedaction.redact(old), CommandRedaction.redact(value)));
+            }
+        });
+        return changes;
+    }
+
+    private static Map<String, List<String>> valuesByKey(Lifecycle lifecycle) {
+        var values = new LinkedHashMap<String, List<String>>();
+        values.put("kind", List.of(lifecycle.kind().name().toLowerCase(Locale.ROOT)));
+        values.put("start", lifecycle.start());
+        values.put("stop", lifecycle.stop());
+        values.put("copy", lifecycle.copy());
+        values.put("reload", lifecycle.reload());
+        values.put("deploy", lifecycle.deploy());
+        values.put("install", lifecycle.install());
+        values.put("revert", lifecycle.revert());
+        values.put("set_aside", lifecycle.setAside());
+        return values;
+    }
+}
