@@ -2,37 +2,37 @@ name: stretchc
 description: Review, plan and apply changes of a stretched NATS JetStream cluster
 inputs:
   do:
-    description: review, plan, apply, drift or drill
+    description: The command to run, one of review, plan, apply, drift or drill
     required: true
   topology:
-    description: Topology file
+    description: Path of the topology file
     required: true
   base:
     description: >-
-      Revision with the topology before the change; the checkout must have it. By default, `review` uses the target
-      branch, and `plan` the last revision that was applied.
+      Git revision to compare with, which must be in the checkout. Defaults to the target branch for `review`, and to
+      the last applied revision for `plan`.
     default: ""
   plan:
     description: Plan file that `plan` writes and `apply` reads
     default: plan.yaml
   approve:
-    description: Id of the plan that `apply` may carry out
+    description: Id of the approved plan; `apply` refuses any other plan
     default: ""
   lost:
-    description: For a failover, the site that is permanently lost; pass it to both `plan` and `apply`
+    description: For a failover, the site to declare permanently lost; pass it to both `plan` and `apply`
     default: ""
   reason:
-    description: For `apply` of a failover, how you know that the site is lost and fenced
+    description: For `apply` of a failover, how you confirmed that the site is down and fenced
     default: ""
   options:
-    description: Further options of `stretchc apply`, separated by spaces
+    description: Additional options for `stretchc apply`, separated by spaces
     default: ""
   token:
-    description: Token with which `review` comments on the pull request
+    description: Token that `review` uses to read the pull request description and to post its comment
     default: ${{ github.token }}
 outputs:
   changes:
-    description: After `plan`, whether there is something to do
+    description: After `plan`, true if the plan has changes
     value: ${{ steps.plan.outputs.changes }}
   plan-id:
     description: After `plan`, the id to approve
@@ -40,11 +40,11 @@ outputs:
 runs:
   using: composite
   steps:
-    - name: Find stretchc, or use the one beside this action, which needs Java and Maven
+    - name: Find stretchc, or build it from this action (needs Java and Maven)
       shell: bash
       run: command -v stretchc || echo "$GITHUB_ACTION_PATH/../../.." >> "$GITHUB_PATH"
 
-    - name: Name the Git ref that records the last applied revision
+    - name: Determine the Git ref of the last applied revision
       id: applied
       shell: bash
       env:
@@ -60,7 +60,7 @@ runs:
         stretchc validate "$TOPOLOGY" --format sarif > stretchc.sarif || true
         stretchc validate "$TOPOLOGY" --format github
 
-    - name: Comment on the pull request, or update the comment
+    - name: Post or update the pull request comment
       if: inputs.do == 'review'
       shell: bash
       env:
@@ -69,16 +69,24 @@ runs:
         TOKEN: ${{ inputs.token }}
         PULL: ${{ github.event.pull_request.number }}
       run: |
+        if ! git cat-file -e "$BASE^{commit}" 2> /dev/null; then
+          echo "::error::The change cannot be reviewed, because its base revision is missing. Check out with 'fetch-depth: 2'."
+          exit 1
+        fi
+        api() { curl -fsS -H "Authorization: Bearer $TOKEN" "$@"; }
+        # Read the current description, so that a re-run sees a new acknowledgement.
+        description="$RUNNER_TEMP/stretchc-description.md"
+        api "$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/pulls/$PULL" | jq -r '.body? // ""' > "$description"
         mark="<!-- stretchc $TOPOLOGY -->"
         echo "$mark" > stretchc.md
         if git cat-file -e "$BASE:$TOPOLOGY" 2> /dev/null; then
-          stretchc diff "git:$BASE:$TOPOLOGY" "$TOPOLOGY" --format markdown >> stretchc.md
+          stretchc diff "git:$BASE:$TOPOLOGY" "$TOPOLOGY" --format markdown --fail-on-critical \
+            --acknowledge-from "$description" >> stretchc.md || [ $? = 4 ] # the next step fails the check
         else
           stretchc simulate "$TOPOLOGY" --format markdown >> stretchc.md
         fi
-        api() { curl -fsS -H "Authorization: Bearer $TOKEN" "$@"; }
         issues="$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues"
-        # A personal token has a user. The token of the workflow has none, and comments as a bot.
+        # A personal token comments as its user. The workflow token has no user, and comments as a bot.
         me=$(api "$GITHUB_API_URL/user" 2> /dev/null | jq .id) || me=null
         id= page=1
         while [ -z "$id" ]; do
@@ -91,7 +99,19 @@ runs:
         jq -n --rawfile body stretchc.md '{$body}' |
           if [ -n "$id" ]; then api -X PATCH -d @- "$issues/comments/$id"; else api -d @- "$issues/$PULL/comments"; fi > /dev/null
 
-    - name: Compare the compiled configurations, if they are committed
+    - name: Fail on destructive changes and lost fault tolerance, unless acknowledged
+      if: inputs.do == 'review'
+      shell: bash
+      env:
+        TOPOLOGY: ${{ inputs.topology }}
+        BASE: ${{ inputs.base || 'HEAD^1' }}
+      run: |
+        if git cat-file -e "$BASE:$TOPOLOGY" 2> /dev/null; then
+          stretchc diff "git:$BASE:$TOPOLOGY" "$TOPOLOGY" --format github --fail-on-critical \
+            --acknowledge-from "$RUNNER_TEMP/stretchc-description.md"
+        fi
+
+    - name: Check that the committed configurations are up to date
       if: inputs.do == 'review'
       shell: bash
       env:
@@ -111,7 +131,7 @@ runs:
         APPLIED: ${{ steps.applied.outputs.ref }}
         BEFORE: ${{ github.event.before }}
       run: |
-        # The last applied revision; until there is one, the branch before this push. plan checks it against the servers.
+        # Use the last applied revision, or else the branch before this push. plan verifies it against the servers.
         if [ -z "$BASE" ] && [ -z "$LOST" ]; then
           recorded=$(git ls-remote origin "$APPLIED")
           if [ -n "$recorded" ]; then
@@ -150,15 +170,15 @@ runs:
         read -ra options <<< "$OPTIONS"
         stretchc apply "$PLAN" --topology "$TOPOLOGY" --approve "$APPROVE" \
           ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
-        # Only a plan of this kind makes the whole cluster match the topology; an upgrade or a failover does not.
+        # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
         kind=$(stretchc show "$PLAN" --format json | jq -r .scenario.kind)
         if [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $OPTIONS == *--dry-run* ]]; then
-          echo "::notice::This revision is not recorded as applied. The next plan shows what is still pending."
+          echo "::notice::This revision is not recorded as applied. Run the workflow again to plan the pending changes."
         elif ! git push -q --force origin "HEAD:$APPLIED"; then
           echo "::warning::The plan was applied, but the revision was not recorded. Give this job 'contents: write'."
         fi
 
-    - name: Keep the journal, also of a run that failed or was cancelled
+    - name: Upload the journal, even after a failure or cancellation
       if: always() && inputs.do == 'apply'
       uses: actions/upload-artifact@v4
       with:
@@ -166,14 +186,14 @@ runs:
         path: ${{ inputs.plan }}.journal.jsonl
         if-no-files-found: ignore
 
-    - name: Compare the live cluster with its topology
+    - name: Check for drift
       if: inputs.do == 'drift'
       shell: bash
       env:
         TOPOLOGY: ${{ inputs.topology }}
       run: stretchc drift "$TOPOLOGY"
 
-    - name: Rehearse the loss of a site
+    - name: Run a failover drill
       if: inputs.do == 'drill'
       shell: bash
       env:

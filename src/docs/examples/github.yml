@@ -1,18 +1,21 @@
-# GitHub: copy this to .github/workflows. Replace OWNER and VERSION with the owner and a tag or commit of the stretchc
-# repository, and adapt the topology's path and its password variables. The environment `production` needs reviewers,
-# who read the plan in the summary. The runners of plan, apply and drift must reach the cluster.
+# GitHub Actions workflow for stretchc. Copy it to .github/workflows, then:
+#   - Replace OWNER and VERSION with the owner and a tag or commit of the stretchc repository.
+#   - Set the path of your topology, and its password variables.
+#   - Add required reviewers to the environment `production`. They see the plan in the run summary.
+#   - Make `review` a required status check, so that an unacknowledged critical change cannot be merged.
+#   - Run the jobs plan, apply and drift on runners that can reach the cluster.
 on:
-  pull_request:
+  pull_request: { types: [opened, synchronize, reopened, edited] } # the description holds acknowledgements
   push: { branches: [main] }
   schedule: [{ cron: "0 3 * * *" }]
   workflow_dispatch:
     inputs:
-      lost: { description: "For a failover: the site that is permanently lost" }
-      reason: { description: "For a failover: how you know that the site is lost and fenced" }
+      lost: { description: "For a failover: the site to declare permanently lost" }
+      reason: { description: "For a failover: how you confirmed that the site is down and fenced" }
 permissions: {}
 
 jobs:
-  review: # needs no credentials of the cluster
+  review: # needs no cluster credentials
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-latest
     permissions: { contents: read, pull-requests: write, security-events: write }
@@ -45,7 +48,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: { name: plan, path: plan.yaml, overwrite: true }
 
-  apply: # after a failure or a cancellation, run this job again: it resumes
+  apply: # re-run this job to resume after a failure or cancellation
     needs: plan
     if: needs.plan.outputs.changes == 'true'
     runs-on: ubuntu-latest
@@ -56,7 +59,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with: { name: plan }
-      - name: Give the commands of `lifecycle` access to the hosts; leave this out if the runner has a key
+      - name: Install the SSH key for the `lifecycle` commands (omit if the runner has one)
         env: # secrets of the environment `production`
           SSH_KEY: ${{ secrets.SSH_KEY }}
           SSH_KNOWN_HOSTS: ${{ secrets.SSH_KNOWN_HOSTS }}
@@ -89,7 +92,7 @@ jobs:
           NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
           NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
 
-  drill: # runs servers of its own, and needs no credentials
+  drill: # starts its own servers on the runner, and needs no credentials
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
     permissions: { contents: read }

@@ -1,21 +1,23 @@
-# GitLab: include this file, set TOPOLOGY, and give the jobs an image with stretchc, bash, git, curl, jq and ssh.
-# Limit each CI/CD variable to the jobs that need it, by its environment scope:
-#   review        STRETCHC_TOKEN, a project access token with the scope `api`, for the comment on the merge request
+# GitLab CI pipeline for stretchc. Include this file, set TOPOLOGY, and use an image with stretchc, bash, git, curl, jq
+# and ssh. Create these CI/CD variables, each with the environment scope on the left:
+#   review        STRETCHC_TOKEN, a project access token with the scope `api`, for the merge request comment
 #   production*   the password variables of the topology
-#   production    SSH_KEY and SSH_KNOWN_HOSTS, as variables of type file, for the commands of `lifecycle`
+#   production    SSH_KEY and SSH_KNOWN_HOSTS, as variables of type file, for the `lifecycle` commands
 # Allow job tokens to push to the repository: apply records the applied revision under refs/stretchc.
+# Turn on "Pipelines must succeed", so that an unacknowledged critical change cannot be merged.
 variables:
   TOPOLOGY: topologies/stretch.yaml
   GIT_DEPTH: 0
-  BASE: { value: "", description: "The revision that the servers run; by default, the last one that was applied" }
-  LOST: { value: "", description: "For a failover: the site that is permanently lost" }
-  REASON: { value: "", description: "For a failover: how you know that the site is lost and fenced" }
-  APPLY_OPTIONS: { value: "", description: "Further options of stretchc apply, separated by spaces" }
+  BASE: { value: "", description: "The deployed Git revision; defaults to the last applied one" }
+  LOST: { value: "", description: "For a failover: the site to declare permanently lost" }
+  REASON: { value: "", description: "For a failover: how you confirmed that the site is down and fenced" }
+  APPLY_OPTIONS: { value: "", description: "Additional options for stretchc apply, separated by spaces" }
 
 stages: [review, plan, apply, nightly]
 
 .applied-ref: &applied-ref applied=refs/stretchc/applied/${TOPOLOGY//[^A-Za-z0-9_]/-}
 
+# Fails on destructive changes and lost fault tolerance. Acknowledge them in the description, then retry the job.
 review:
   stage: review
   rules:
@@ -24,20 +26,27 @@ review:
   script:
     - stretchc validate "$TOPOLOGY"
     - |
+      git cat-file -e "$CI_MERGE_REQUEST_DIFF_BASE_SHA^{commit}" # without its base, a change cannot be reviewed
+      api() { curl -fsS -H "PRIVATE-TOKEN: $STRETCHC_TOKEN" -H "Content-Type: application/json" "$@"; }
+      request="$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID"
+      api "$request" | jq -r '.description? // ""' > stretchc-description.md
+      code=0
       mark="<!-- stretchc $TOPOLOGY -->"
       echo "$mark" > stretchc.md
       if git cat-file -e "$CI_MERGE_REQUEST_DIFF_BASE_SHA:$TOPOLOGY" 2> /dev/null; then
-        stretchc diff "git:$CI_MERGE_REQUEST_DIFF_BASE_SHA:$TOPOLOGY" "$TOPOLOGY" --format markdown >> stretchc.md
+        stretchc diff "git:$CI_MERGE_REQUEST_DIFF_BASE_SHA:$TOPOLOGY" "$TOPOLOGY" --format markdown --fail-on-critical \
+          --acknowledge-from stretchc-description.md >> stretchc.md || code=$?
+        if [ $code != 0 ] && [ $code != 4 ]; then exit $code; fi
       else
         stretchc simulate "$TOPOLOGY" --format markdown >> stretchc.md
       fi
-      api() { curl -fsS -H "PRIVATE-TOKEN: $STRETCHC_TOKEN" -H "Content-Type: application/json" "$@"; }
-      notes="$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
+      notes="$request/notes"
       me=$(api "$CI_API_V4_URL/user" | jq .id)
       id=$(api "$notes?per_page=100&sort=asc" | jq -r --arg mark "$mark" --argjson me "$me" \
         'map(select(.author.id == $me and (.body | startswith($mark))))[0].id // empty')
       jq -n --rawfile body stretchc.md '{$body}' |
         if [ -n "$id" ]; then api -X PUT -d @- "$notes/$id"; else api -d @- "$notes"; fi > /dev/null
+      if [ $code != 0 ]; then exit $code; fi
     - if [ -d out ]; then stretchc compile "$TOPOLOGY" --check; fi
 
 plan:
@@ -47,7 +56,7 @@ plan:
   environment: { name: production-read, action: verify }
   script:
     - *applied-ref
-    # The last applied revision; until there is one, the branch before this push. plan checks it against the servers.
+    # Use the last applied revision, or else the branch before this push. plan verifies it against the servers.
     - |
       if [ -z "$BASE" ] && [ -z "$LOST" ]; then
         recorded=$(git ls-remote origin "$applied")
@@ -66,7 +75,7 @@ plan:
     reports:
       dotenv: plan.env
 
-# Starts when somebody presses its button; a protected environment says who may. A retry resumes the plan.
+# A manual job: protect the environment to control who can start it. A retry resumes the plan.
 apply:
   stage: apply
   needs: [plan]
@@ -87,11 +96,11 @@ apply:
     - >-
       stretchc apply plan.yaml --topology "$TOPOLOGY" --approve "$PLAN_ID"
       ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
-    # Only a plan of this kind makes the whole cluster match the topology; an upgrade or a failover does not.
+    # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
     - |
       kind=$(stretchc show plan.yaml --format json | jq -r .scenario.kind)
       if [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $APPLY_OPTIONS == *--dry-run* ]]; then
-        echo "This revision is not recorded as applied. The next plan shows what is still pending."
+        echo "This revision is not recorded as applied. Run a new pipeline to plan the pending changes."
       elif ! git push -q --force origin "HEAD:$applied"; then
         echo "Warning: the plan was applied, but the revision was not recorded. Allow job tokens to push."
       fi
@@ -107,7 +116,7 @@ nightly:
   script:
     - stretchc drift "$TOPOLOGY"
 
-# Runs servers of its own, and needs no credentials.
+# Starts its own servers on the runner, and needs no credentials.
 drill:
   stage: nightly
   rules:
