@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the snapshots of a run. It rides out short connection failures, and notices when the process was suspended. */
+/**
+ * Takes the snapshots of a run, and checks the cluster lock. It rides out short connection failures, and notices when
+ * the process was suspended.
+ */
 final class ClusterPoller {
     /** A gap in activity of this length means that the process was suspended, by Ctrl-Z or with its machine. */
     static final Duration SUSPENSION_THRESHOLD = Duration.ofSeconds(5);
@@ -92,6 +95,25 @@ final class ClusterPoller {
                     ApplyFailure.Kind.STOPPED,
                     Reason.QUERY_FAILED,
                     fault.getMessage() + " Fix the cause, then run apply again: it continues where it stopped.");
+        }
+    }
+
+    /** Stops if another run holds the lock too. Each side of a network partition has its own lock until it heals. */
+    void checkLock() throws ApplyFailure {
+        Optional<String> otherRun;
+        try {
+            otherRun = session.setup.cluster().otherRun();
+        } catch (QueryFault e) {
+            throw ApplyFailure.stopped(
+                    Reason.LOCK_UNKNOWN,
+                    "%s Fix the cause, then run apply again: it resumes where it stopped.",
+                    e.getMessage());
+        }
+        recordActivity();
+        if (otherRun.isPresent()) {
+            throw ApplyFailure.refused(Reason.LOCK_HELD, """
+                    Another apply is working on this cluster now: %s. This run makes no further changes. When the other
+                    one has finished, run apply again.""", Messages.sanitizeSentence(otherRun.get()));
         }
     }
 

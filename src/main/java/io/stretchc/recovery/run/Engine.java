@@ -2,15 +2,12 @@ package io.stretchc.recovery.run;
 
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
@@ -24,7 +21,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -180,7 +176,7 @@ public final class Engine {
         try {
             for (ParallelGroup group : ParallelGroup.partition(pending)) {
                 if (group.changesCluster()) {
-                    checkLock();
+                    poller.checkLock();
                 }
                 planRepairs.repeatUndoneRemovals();
                 runGroup(group);
@@ -216,25 +212,6 @@ public final class Engine {
      */
     private static boolean isRepeatedInEveryRun(Action action) {
         return action.is(CHECKS_REACHABILITY) || action.completionEvidence() == Action.CompletionEvidence.INVARIANTS;
-    }
-
-    /** Stops if another run holds the lock too. Each side of a network partition has its own lock until it heals. */
-    private void checkLock() throws ApplyFailure {
-        Optional<String> otherRun;
-        try {
-            otherRun = setup.cluster().otherRun();
-        } catch (QueryFault e) {
-            throw ApplyFailure.stopped(
-                    Reason.LOCK_UNKNOWN,
-                    "%s Fix the cause, then run apply again: it resumes where it stopped.",
-                    e.getMessage());
-        }
-        poller.recordActivity();
-        if (otherRun.isPresent()) {
-            throw ApplyFailure.refused(Reason.LOCK_HELD, """
-                    Another apply is working on this cluster now: %s. This run makes no further changes. When the other
-                    one has finished, run apply again.""", Messages.sanitizeSentence(otherRun.get()));
-        }
     }
 
     /** Polls until all chains of the group are done. The first round reuses the latest snapshot. */

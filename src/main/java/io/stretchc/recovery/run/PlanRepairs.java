@@ -70,6 +70,7 @@ final class PlanRepairs {
                     && session.progress.isDone(step.id())
                     && peer.isListedByMetaLeader(snapshot)
                     && !isReadmittedByPlan(peer, step)) {
+                poller.checkLock();
                 repeatRemoval(step, peer);
             }
         }

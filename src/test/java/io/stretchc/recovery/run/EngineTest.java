@@ -453,6 +453,20 @@ class EngineTest {
         assertThat(run.doneSteps()).last().isEqualTo("remove-us_1");
     }
 
+    /** A resumed run begins with the preflight check, which changes nothing and so does not check the lock itself. */
+    @Test
+    void aRejoinedServerIsNotRemovedAgainWhileAnotherRunHoldsTheLock() throws Exception {
+        var run = SimulatedRun.of("recover", "2.11.17");
+        run.runUntil("remove-us_1");
+        run.cluster().rejoin("us_1");
+        run.cluster().otherRun = "run 577b8058 of ann";
+        List<String> earlierCalls = List.copyOf(run.cluster().calls());
+
+        assertRefused(run::runToEnd, Reason.LOCK_HELD);
+
+        assertThat(run.cluster().calls()).isEqualTo(earlierCalls);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
     void stepsOfAStreamThatSomebodyDeletedAreSkipped(String version) throws Exception {
