@@ -11,6 +11,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
@@ -28,17 +29,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "apply",
         description = {
-            "Carry out a plan on a live cluster, or continue it where an earlier run stopped.",
-            "Checks before each step what must hold, skips a step whose result already holds, and"
-                    + " checks the result after each step. Everything is recorded in a journal: after any"
-                    + " interruption, even a kill, the same command continues and comes to the same end. Finds the"
-                    + " login like `observe`."
+            "Apply a plan to a live cluster, or resume an interrupted apply.",
+            "Checks the preconditions and the result of each step, and skips steps that would change"
+                    + " nothing. Refuses a stale plan. Progress is recorded in a journal; after an interruption,"
+                    + " run the same command again to resume."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
+            "  stretchc apply plan.yaml",
             "  stretchc apply plan.yaml --dry-run",
-            "  stretchc apply plan.yaml --approve 3f2a9c1d07be --attest-lost us --reason \"fire, power is cut\"",
-            "  stretchc apply plan.yaml"
+            "  stretchc apply plan.yaml --approve 3f2a9c1d07be --attest-lost us --reason \"fire, power is cut\""
         })
 final class ApplyCommand extends AbstractCommand {
     /** Where the plan is written if the argument is a topology. */
@@ -47,70 +47,77 @@ final class ApplyCommand extends AbstractCommand {
     @Parameters(
             index = "0",
             paramLabel = "PLAN",
-            description = "Plan file. For a topology file, the plan that is due is made first, as `plan.yaml`.")
+            description = "Plan file. Given a topology file, creates the next plan as `plan.yaml` and applies it.")
     private String planFile;
 
     @Option(
-            names = "--topology",
-            paramLabel = "FILE",
-            description = "The topology that the plan was made from, if it is not in this directory, in topologies/"
-                    + " or beside the plan.")
-    private @Nullable String topologyFile;
+            names = "--dry-run",
+            description = "Show what each step would do, without changing the cluster or writing files.")
+    private boolean dryRun;
 
     @Option(
             names = "--approve",
             paramLabel = "ID",
-            description = "Approve the plan with this id; at least its first 12 digits.")
+            description = "Approve the plan without a prompt. ID is at least the first 12 characters of the plan id.")
     private @Nullable String approvedId;
 
-    @Option(names = "--yes", description = "Approve the plan if none of its steps is irreversible.")
+    @Option(names = "--yes", description = "Approve the plan without a prompt, unless it has irreversible steps.")
     private boolean yes;
 
     @Option(
             names = "--attest-lost",
             paramLabel = "SITE",
-            description = "Confirm that a site is gone or fenced: its servers do not run and will not start by"
-                    + " themselves.")
+            description = "Declare a site lost: confirm that its servers are down and fenced, so that they cannot"
+                    + " restart. Requires --reason.")
     private List<String> attestedSites = List.of();
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "How you know it; recorded in the journal.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "How you verified that the site is down. Recorded in the journal.")
     private @Nullable String reason;
 
     @Option(
+            names = "--topology",
+            paramLabel = "FILE",
+            description = "Topology that the plan was created from (default: searched for in the current directory,"
+                    + " the plan's directory and topologies/).")
+    private @Nullable String topologyFile;
+
+    @Option(names = "--journal", paramLabel = "FILE", description = "Journal file (default: PLAN.journal.jsonl).")
+    private @Nullable String journalFile;
+
+    @Option(
             names = "--copies-made",
-            description = "You have already copied the stores of the survivors; stretchc makes no copies.")
+            description = "Confirm that you have already backed up the stores of the surviving servers.")
     private boolean copiesMade;
 
-    @Option(names = "--no-copy-stores", description = "Go on without copies of the survivors' stores.")
+    @Option(names = "--no-copy-stores", description = "Skip the store backup of the surviving servers.")
     private boolean noCopies;
 
     @Option(
             names = "--stores-empty",
-            description = "Confirm that the servers which the plan starts with an empty store have no data. Needed"
-                    + " without a terminal if the `command` lifecycle has no `set_aside`.")
+            description = "Confirm that servers which must start with an empty store have no data. Required without"
+                    + " a terminal if `lifecycle` has commands but no `set_aside`.")
     private boolean storesEmpty;
 
     @Option(
             names = "--copies",
             paramLabel = "DIR",
-            description = "Directory for the copies of stores (default: PLAN.stores). Each run makes a new directory"
-                    + " in it.")
+            description = "Directory for store backups (default: PLAN.stores). Each run creates a subdirectory.")
     private @Nullable String copiesDirectory;
 
     @Option(
             names = "--backups",
             paramLabel = "DIR",
-            description = "Directory of the backups that the plan restores streams from, as given to `plan`.")
+            description = "Directory of the stream backups that the plan restores, as passed to `plan`.")
     private @Nullable String backupsDirectory;
 
     @Option(
             names = "--backup-to",
             paramLabel = "DIR",
-            description = "Before the first step, back up every stream that has a leader to DIR, or stop.")
+            description = "Back up every stream that has a leader to DIR first. Changes nothing if the backup fails.")
     private @Nullable String backupTarget;
-
-    @Option(names = "--dry-run", description = "Show what would be done; change nothing and write nothing.")
-    private boolean dryRun;
 
     @Option(
             names = "--no-lock",
@@ -118,29 +125,29 @@ final class ApplyCommand extends AbstractCommand {
                     + " apply is running.")
     private boolean noLock;
 
-    @Option(names = "--pause-after", paramLabel = "STEP", description = "Stop after this step.")
+    @Option(
+            names = "--pause-after",
+            paramLabel = "STEP",
+            description = "Pause after the step with this id, and exit with code 5. `show --steps` lists the ids.")
     private @Nullable String pauseAfter;
-
-    @Option(names = "--journal", paramLabel = "FILE", description = "Journal file (default: PLAN.journal.jsonl).")
-    private @Nullable String journalFile;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Directory into which `compile` wrote the configurations of servers (default: out).")
+            description = "Directory of the compiled server configurations (default: out).")
     private String configDirectory = "out";
 
     @Option(
             names = "--moves",
             paramLabel = "N",
-            description = "How many streams may move at the same time (default: 32).")
+            description = "Maximum number of concurrent stream moves (default: 32).")
     private int maxMoves = 32;
 
     @Option(
             names = "--move-bytes",
             paramLabel = "MB",
-            description = "How many megabytes of streams may move at the same time (default: 64); one stream may"
-                    + " always move, and those without a leader.")
+            description = "Maximum total size of concurrent stream moves, in MB (default: 64). A larger stream"
+                    + " moves alone. Streams without a leader do not count.")
     private long maxMoveMegabytes = 64L;
 
     @Mixin
@@ -162,15 +169,15 @@ final class ApplyCommand extends AbstractCommand {
         boolean hasReason = reason != null && !reason.isBlank() && !reason.equals("...");
         if (!attestedSites.isEmpty() && !hasReason) {
             throw new UsageException(
-                    "`--attest-lost` needs `--reason` in words of your own: say how you know that the site is gone.");
+                    "`--attest-lost` requires `--reason`\n\nDescribe how you verified that the site is down.");
         }
         if (copiesMade && noCopies) {
-            throw new UsageException("`--copies-made` and `--no-copy-stores` cannot be used together.");
+            throw new UsageException("`--copies-made` and `--no-copy-stores` cannot be used together");
         }
         OptionChecks.requireAtLeast("--moves", maxMoves, 1);
         OptionChecks.requireAtLeast("--move-bytes", maxMoveMegabytes, 0);
         if (planFile.equals("-") && journalFile == null) {
-            throw new UsageException("A plan from standard input needs `--journal`.");
+            throw new UsageException("a plan from standard input requires `--journal`");
         }
     }
 
@@ -180,8 +187,8 @@ final class ApplyCommand extends AbstractCommand {
         Plan plan = reading.plan();
         if (pauseAfter != null
                 && plan.steps().stream().noneMatch(step -> step.id().text().equals(pauseAfter))) {
-            throw new UsageException(
-                    "The plan has no step " + Messages.quote(pauseAfter) + "; `stretchc show` lists them.");
+            throw new UsageException("the plan has no step " + Messages.quote(pauseAfter)
+                    + "\n\nTo list the step ids, run: stretchc show " + DisplayedArgument.quote(file) + " --steps");
         }
         return new ApplyRun(console, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(console)).run();
     }
@@ -226,6 +233,7 @@ final class ApplyCommand extends AbstractCommand {
                 configDirectory,
                 maxMoves,
                 maxMoveMegabytes,
+                /* isPlanShown= */ !file.equals(planFile),
                 connectionOptions.connection());
     }
 }

@@ -94,12 +94,12 @@ public record CommandDriver(
         ServerModel model = findServer(action.server(), action.role()).orElseThrow();
         if (!emptyStores.confirms(action, model)) {
             return new Outcome.Failed(Messages.format("""
-                    `%s` was not started: nobody has confirmed that its store `%s` on `%s` is empty. Rename the store if
-                    it has any files, and give `--stores-empty`.""", model.name(), model.storeDir(), model.host()));
+                    Server `%s` was not started: its store `%s` on host `%s` was not confirmed to be empty. Rename
+                    the store if it contains files, then pass `--stores-empty`.""", model.name(), model.storeDir(), model.host()));
         }
         return withRemark(
                 execute(action, () -> manualDriver.start(action)),
-                "stretchc has not checked the store; the operator confirmed that it is empty.");
+                "The operator confirmed that the store is empty; stretchc did not verify it.");
     }
 
     /** Returns whether the commands would start a server that needs an empty store on whatever store it has. */
@@ -162,7 +162,7 @@ public record CommandDriver(
     /** Does nothing, since the {@code reload} command ran as part of {@link #retag} or {@link #configure}. */
     @Override
     public Outcome reload(ServerName server) {
-        return new Outcome.Acted("The server was reloaded.");
+        return new Outcome.Acted("Reloaded the server.");
     }
 
     @Override
@@ -178,7 +178,7 @@ public record CommandDriver(
     public Outcome copy(ServerName server) {
         return withRemark(
                 execute(new CopyStores(List.of(server)), () -> manualDriver.copy(server)),
-                "stretchc has not checked the copy; it relies on the exit code of the command.");
+                "The command succeeded; stretchc did not verify the store backup.");
     }
 
     /** Predicts a manual step, or a failure because a program or a compiled configuration is missing. */
@@ -254,12 +254,12 @@ public record CommandDriver(
         Optional<ServerModel> model = findServer(serverOf(action), action.role());
         if (model.isEmpty()) {
             return Optional.of(Messages.format("""
-                    the topology does not have `%s`, and so not its host; a plan that is made with `--from OLD` takes it from the
-                    topology before""", serverOf(action)));
+                    server `%s` is no longer in the topology, so its host is unknown; create the plan with
+                    `--from OLD` to take it from the previous topology""", serverOf(action)));
         }
         boolean isStandbyOnSharedHost = model.get().role() != Role.SERVER && cluster.sharesHost(model.get());
         return lifecycle.assumesOneServerPerHost() && isStandbyOnSharedHost
-                ? Optional.of("the commands of `lifecycle` do not say which server of a host they mean; add `{server}`")
+                ? Optional.of("the host runs several servers, and the `lifecycle` commands do not use `{server}`")
                 : Optional.empty();
     }
 
@@ -297,7 +297,7 @@ public record CommandDriver(
             }
             commandLines.add(acted.what());
         }
-        String summary = "ran: " + String.join("; ", commandLines);
+        String summary = "Ran: " + String.join("; ", commandLines);
         return new Outcome.Acted(fileChanged.what().isEmpty() ? summary : fileChanged.what() + " " + summary + ".");
     }
 
@@ -321,8 +321,8 @@ public record CommandDriver(
     }
 
     private static String describeMissingProgram(String program) {
-        return "The command " + Messages.quote(program)
-                + " of `lifecycle` cannot be run. Check that it exists and is executable.";
+        return "Cannot run the `lifecycle` command " + Messages.quote(program)
+                + ". Check that it exists and is executable.";
     }
 
     /** Substitutes the placeholders of a command in one pass, so that a value is never expanded again. */
@@ -361,7 +361,7 @@ public record CommandDriver(
         return switch (result.ending()) {
             case NOT_STARTED -> new Outcome.Failed(describeMissingProgram(words.get(0)));
             case TIMED_OUT ->
-                failed(command, output.tail(result), "did not end within " + timeout.toMinutes() + " minutes");
+                failed(command, output.tail(result), "timed out after " + timeout.toMinutes() + " minutes");
             case EXITED ->
                 result.isSuccess()
                         ? new Outcome.Acted(command)
@@ -373,8 +373,8 @@ public record CommandDriver(
         String subject = "The command `" + command + "` ";
         return new Outcome.Failed(
                 tail.isEmpty()
-                        ? subject + ending + ", without any output."
-                        : subject + "failed. Its output ends with:\n" + tail + "It " + ending + ".");
+                        ? subject + ending + ", and printed nothing."
+                        : subject + ending + ". Last lines of its output:\n" + tail);
     }
 
     private List<String> passwordVariables() {

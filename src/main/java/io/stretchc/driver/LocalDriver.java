@@ -40,7 +40,7 @@ public interface LocalDriver extends Driver {
     default Outcome reload(ServerName server) {
         return withRunningServer(server, "", process -> {
             Processes.reload(process);
-            return new Outcome.Acted("The server was reloaded.");
+            return new Outcome.Acted("Reloaded the server.");
         });
     }
 
@@ -48,7 +48,7 @@ public interface LocalDriver extends Driver {
     default Outcome copy(ServerName server) {
         return withRunningServer(
                 server,
-                " Copy its store where it runs, then run apply with `--copies-made`.",
+                " Back up its store on its host, then pass `--copies-made`.",
                 s -> StoreCopy.copyAndReport(server, s.store(), copiesDirectory()));
     }
 }

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
  */
 public record ManualDriver(Plan plan, Function<Step, String> instructions, Predicate<String> confirmation)
         implements Driver {
-    private static final String PROMPT_PREFIX = "DO THIS NOW, by hand: ";
-    private static final String NO_INSTRUCTIONS = "see the plan";
+    private static final String PROMPT_PREFIX = "MANUAL STEP: ";
+    private static final String NO_INSTRUCTIONS = "follow the instructions for this step in the plan";
 
     @Override
     public boolean copies() {
@@ -35,8 +35,8 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
 
     @Override
     public Outcome start(StartServer action) {
-        String storeNote = action.blank() ? "Its store must be empty" : "Its store stays as it is";
-        return manualStep(instructionsFor(action::equals) + ". " + storeNote);
+        String storeNote = action.blank() ? "Its store must be empty" : "Keep its store";
+        return manualStep(asSentence(instructionsFor(action::equals)) + " " + storeNote);
     }
 
     @Override
@@ -48,7 +48,7 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
         return manualStep(findInstructions(action::equals)
-                .orElse("restart the nats-server process of " + action.server() + " on its host"));
+                .orElse("restart the nats-server process of server " + action.server() + " on its host"));
     }
 
     @Override
@@ -70,8 +70,9 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
         Optional<String> found = findInstructions(action::equals);
         if (found.isPresent() && action.isReloadedByRequest(plan.version())) {
             String deployOnly = ReloadInstructions.withoutRequest(found.get());
-            if (confirmation.test(PROMPT_PREFIX + deployOnly + ". Then type `done`, and apply reloads the server: ")) {
-                return new Outcome.Acted("You said that the new file is in place.");
+            if (confirmation.test(
+                    PROMPT_PREFIX + asSentence(deployOnly) + "\nThen type `done` to reload the server: ")) {
+                return new Outcome.Acted("The operator confirmed that the new file is deployed.");
             }
         }
         return manualStep(found.orElse(NO_INSTRUCTIONS));
@@ -88,7 +89,12 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
     }
 
     private static Outcome manualStep(String text) {
-        return new Outcome.ByPerson(PROMPT_PREFIX + text + ". apply waits until it sees the result.");
+        return new Outcome.ByPerson(
+                PROMPT_PREFIX + asSentence(text) + " Apply continues when the cluster shows the result.");
+    }
+
+    private static String asSentence(String instructions) {
+        return instructions.endsWith(".") ? instructions : instructions + ".";
     }
 
     private String instructionsFor(Predicate<Action> matcher) {

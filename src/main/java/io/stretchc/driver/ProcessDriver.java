@@ -52,16 +52,16 @@ public record ProcessDriver(
                 return ServerFile.missingFailure(server.configuration());
             }
             if (isRunning(server)) {
-                return new Outcome.Acted(Messages.quote(action.server()) + " is running already.");
+                return new Outcome.Acted("Server " + Messages.quote(action.server()) + " is already running.");
             }
             if (action.blank() && !isEmptyDirectory(server.store())) {
-                return new Outcome.Failed("The store of " + Messages.quote(action.server()) + ", " + server.store()
-                        + ", must be empty, but is not. Move it away.");
+                return new Outcome.Failed(Messages.format(
+                        "Server `%s` must start with an empty store, but %s contains files. Rename that directory.",
+                        action.server(), server.store()));
             }
             prepareLog(server);
             startProcess(server);
-            return new Outcome.Acted(
-                    "started " + Messages.quote(action.server()) + "; its output goes to " + server.log() + ".");
+            return new Outcome.Acted("Started server " + Messages.quote(action.server()) + ". Log: " + server.log());
         });
     }
 
@@ -117,8 +117,8 @@ public record ProcessDriver(
                             .ifPresent(text -> ServerFile.deleteIfUnedited(server.configuration(), text));
                     return new Outcome.Acted(
                             wasRunning
-                                    ? "stopped " + Messages.quote(action.server()) + "."
-                                    : Messages.quote(action.server()) + " is not running on this machine.");
+                                    ? "Stopped server " + Messages.quote(action.server()) + "."
+                                    : "Server " + Messages.quote(action.server()) + " is not running on this machine.");
                 });
     }
 
@@ -131,12 +131,12 @@ public record ProcessDriver(
             prepareLog(server);
             if (!Processes.terminate(server) && isReachable) {
                 return new Outcome.Failed(Messages.format(
-                        "`%s` is not running on this machine with the configuration %s, so it cannot be restarted from"
-                                + " here. Restart it where it runs.",
+                        "Cannot restart server `%s`: it is not running on this machine with the configuration %s."
+                                + " Restart it on its own host.",
                         server.name(), server.configuration()));
             }
             startProcess(server);
-            return new Outcome.Acted("restarted " + Messages.quote(action.server()) + ".");
+            return new Outcome.Acted("Restarted server " + Messages.quote(action.server()) + ".");
         });
     }
 
@@ -148,8 +148,8 @@ public record ProcessDriver(
             prepareLog(after);
             if (!Processes.terminate(before) && isReachable) {
                 return new Outcome.Failed(Messages.format(
-                        "`%s` is not running on this machine with nats-server %s and the configuration %s, so it cannot"
-                                + " be upgraded from here. Upgrade it where it runs.",
+                        "Cannot upgrade server `%s`: it is not running on this machine with nats-server %s and the"
+                                + " configuration %s. Upgrade it on its own host.",
                         server.name(), action.from(), server.configuration()));
             }
             if (ServerFile.addFeatureFlag(after.configuration(), action) instanceof Outcome.Failed failure) {
@@ -157,7 +157,7 @@ public record ProcessDriver(
             }
             startProcess(after);
             return new Outcome.Acted(
-                    "restarted " + Messages.quote(action.server()) + " with nats-server " + action.to() + ".");
+                    "Restarted server " + Messages.quote(action.server()) + " with nats-server " + action.to() + ".");
         });
     }
 
@@ -166,7 +166,7 @@ public record ProcessDriver(
         Optional<LocalServer> found =
                 serversNamed(name).filter(ProcessDriver::isRunning).findFirst();
         if (found.isEmpty()) {
-            return new Outcome.Failed(Messages.quote(name)
+            return new Outcome.Failed("Server " + Messages.quote(name)
                     + " is not running on this machine with a configuration from " + configDirectory + "." + remedy);
         }
         LocalServer server = found.get();
@@ -189,10 +189,10 @@ public record ProcessDriver(
         try {
             return operation.apply(server);
         } catch (LocalServerException e) {
-            return new Outcome.Failed(e.getMessage());
+            return new Outcome.Failed(Messages.toOneLine(e.getMessage()));
         } catch (IOException e) {
-            return new Outcome.Failed("The store or the log of " + Messages.quote(server.name())
-                    + " cannot be used. Check the permissions and the free space.");
+            return new Outcome.Failed("Cannot access the store or the log of server " + Messages.quote(server.name())
+                    + ". Check the permissions and the free space.");
         }
     }
 

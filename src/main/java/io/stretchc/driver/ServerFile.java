@@ -26,14 +26,16 @@ public final class ServerFile {
                 file,
                 server,
                 text -> TagsLine.withTags(text, tags),
-                "the tags of " + Messages.quote(server) + " in " + file + " are " + Messages.quoteAll(tags) + ".");
+                "Set the tags of server " + Messages.quote(server) + " in " + file + " to " + Messages.quoteAll(tags)
+                        + ".");
     }
 
     /** Returns the failure for a configuration file that does not exist. */
     static Outcome.Failed missingFailure(Path file) {
         return failed("""
-                There is no configuration %s. Write it with `stretchc compile` or `stretchc arbiter`, or name its directory with
-                `--out`. If the topology no longer has the server, plan with `--from OLD`.""", file);
+                    The configuration file %s does not exist. Generate it with `stretchc compile` (for a standby
+                    server, `stretchc arbiter`), or pass its directory with `--out`. If the server is no longer in
+                    the topology, create the plan with `--from OLD`.""", file);
     }
 
     /** Recreates the file of a server that is being removed, if {@code compile} has already deleted it. */
@@ -72,7 +74,7 @@ public final class ServerFile {
                 file,
                 action.server(),
                 text -> Optional.of(text.endsWith(line) ? text : text.stripTrailing() + "\n" + line),
-                "the configuration " + file + " has the feature flag.");
+                "Added the feature flag to " + file + ".");
     }
 
     private static Outcome edit(
@@ -82,8 +84,8 @@ public final class ServerFile {
             Optional<String> after = change.apply(before);
             if (after.isEmpty()) {
                 return failed("""
-                        The configuration %s of `%s` has neither a line `server_tags: [...]` nor a line `server_name: ...`. Compile
-                        it again.""", file, server);
+                    Cannot set tags in %s, the configuration of server `%s`: it has no `server_tags` or
+                    `server_name` line. Generate it again with `stretchc compile`.""", file, server);
             }
             if (!after.get().equals(before)) {
                 AtomicFile.write(file, after.get());
@@ -91,8 +93,8 @@ public final class ServerFile {
             return new Outcome.Acted(successMessage);
         } catch (IOException e) {
             return failed("""
-                    The configuration %s of `%s` cannot be read and written. Check that it exists, and its
-                    permissions.""", file, server);
+                    Cannot update %s, the configuration of server `%s`. Check that the file exists and is
+                    writable.""", file, server);
         }
     }
 

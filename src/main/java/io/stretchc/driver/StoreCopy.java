@@ -56,19 +56,24 @@ final class StoreCopy {
     static Outcome copyAndReport(ServerName server, Path store, Path copies) {
         Path target = copies.resolve(server.text());
         try {
-            return new Outcome.Acted("The store of " + Messages.quote(server) + " was copied to " + target + ": "
-                    + copy(store, target) + ".");
+            return new Outcome.Acted(Messages.format(
+                    "Backed up the store of server `%s` to %s (%s).", server, target, copy(store, target)));
         } catch (FileAlreadyExistsException e) {
-            return new Outcome.Failed("The store of " + Messages.quote(server) + " was not copied, since " + target
-                    + " exists already. Name another directory with `--copies`.");
+            return failed(server, target + " already exists. Pass another directory with `--copies`.");
         } catch (UnusableStoreException e) {
-            return new Outcome.Failed("The store of " + Messages.quote(server) + " was not copied: " + e.getMessage()
-                    + ". Copy the directory that the server uses yourself, then run apply with `--copies-made`.");
+            return failed(server, e.getMessage() + ". Copy the store directory manually, then pass `--copies-made`.");
         } catch (IOException e) {
-            return new Outcome.Failed("The store of " + Messages.quote(server) + " cannot be copied to " + copies + ": "
-                    + Messages.sanitizeSentence(String.valueOf(e.getMessage()))
-                    + ". Check its free space and its permissions, or name another directory with `--copies`.");
+            return failed(
+                    server,
+                    Messages.sanitizeSentence(String.valueOf(e.getMessage()))
+                            + ". Check the free space and the permissions of " + copies
+                            + ", or pass another directory with `--copies`.");
         }
+    }
+
+    private static Outcome failed(ServerName server, String causeAndRemedy) {
+        return new Outcome.Failed(
+                "Cannot back up the store of server " + Messages.quote(server) + ": " + causeAndRemedy);
     }
 
     /** Copies the store, and returns a summary of its size. */
@@ -91,7 +96,7 @@ final class StoreCopy {
             throw e;
         }
         return String.format(
-                Locale.ROOT, "%,d files, %,.1f MB, each compared by its SHA-256", copy.fileCount, copy.byteCount / 1e6);
+                Locale.ROOT, "%,d files, %,.1f MB, verified with SHA-256", copy.fileCount, copy.byteCount / 1e6);
     }
 
     private void copyTree() throws IOException {
@@ -122,7 +127,8 @@ final class StoreCopy {
                     @Override
                     public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
                         if (e instanceof FileSystemLoopException) {
-                            throw new UnusableStoreException(file, "is a symbolic link to a directory above it");
+                            throw new UnusableStoreException(
+                                    file, "is a symbolic link to one of its parent directories");
                         }
                         return skipIfDeleted(e);
                     }
@@ -134,7 +140,7 @@ final class StoreCopy {
                     }
                 });
         if (fileCount == 0) {
-            throw new UnusableStoreException(store, "has no files");
+            throw new UnusableStoreException(store, "is empty");
         }
     }
 
@@ -166,7 +172,7 @@ final class StoreCopy {
         }
         String digest = Sha256.hex(sourceDigest);
         if (Files.size(copy) != length || !FileHash.of(copy).equals(digest)) {
-            throw new IOException("the copy of " + file + " differs from what was read");
+            throw new IOException("the copy of " + file + " does not match the original");
         }
         checksums
                 .append(digest)

@@ -44,7 +44,7 @@ final class RunProgress {
             case TO_DO -> "to do";
             case RUNNING -> steps.size() == 1 ? "running" : counts;
             case DONE -> "done";
-            case STOPPED -> "stopped here";
+            case STOPPED -> steps.size() == 1 ? "stopped here" : "stopped, " + counts;
             case SKIPPED -> done == 0 ? "skipped" : counts;
         };
     }

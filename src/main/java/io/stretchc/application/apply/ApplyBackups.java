@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.backups.manifest.DirectoryName;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.ConsumerRestore;
 import io.stretchc.backups.store.StoredBackup;
@@ -72,16 +71,18 @@ final class ApplyBackups {
     private void verify(StreamId stream, Backup backup) throws ApplyFailure {
         if (directory == null) {
             throw ApplyFailure.refused(Reason.BACKUP_DIRECTORY_MISSING, """
-                    The plan restores the stream `%s` from a backup. Name the directory of the backups with
-                    `--backups`.""", stream.name());
+                    the plan restores stream `%s` from a backup, but no backup directory was given
+
+                    Pass the directory with `--backups`.""", stream.path());
         }
         try {
             StoredBackup.Verified verifiedBackup = new StoredBackup(resolveInside(directory, backup.path())).verify();
             if (!verifiedBackup.sha256().equals(backup.sha256())
                     || !verifiedBackup.file().stream().equals(stream.name())) {
                 throw ApplyFailure.refused(Reason.BACKUP_CHANGED, """
-                        The backup in `%s` is not the one that the plan was made with. Make the plan
-                        again.""", verifiedBackup.directory());
+                    the backup in `%s` has changed since the plan was created
+
+                    Create a new plan.""", verifiedBackup.directory());
             }
             verified.put(stream, verifiedBackup);
         } catch (BackupException e) {
@@ -101,28 +102,28 @@ final class ApplyBackups {
         } catch (InvalidPathException e) {
             // not a valid path, so not below any directory
         }
-        throw new BackupException("The backup " + Messages.quote(path) + " is not inside the directory "
-                + Messages.quote(directory) + ".");
+        throw new BackupException(
+                "the backup " + Messages.quote(path) + " is outside the backup directory " + Messages.quote(directory));
     }
 
     /** Restores a stream. The caller has already deleted what was left of it. */
     Call.Reply restore(RestoreStream action, Transfer transfer, Cluster.Sending sending) {
         StoredBackup.Verified verifiedBackup = verified.get(action.stream());
         if (verifiedBackup == null) {
-            return Call.Reply.permanentFailure("its backup has not been read, "
-                    + DirectoryName.encode(action.stream().name()));
+            return Call.Reply.permanentFailure(
+                    "The backup of stream " + Messages.quote(action.stream().path()) + " was not verified.");
         }
         try {
             verifiedBackup.restore(transfer, action.tags(), action.replicas(), notifyOnce(sending));
             return Call.Reply.success(
                     "restored from " + Messages.quote(action.backup().path()));
         } catch (TransferException e) {
-            String text = String.valueOf(e.getMessage());
+            String text = Messages.toOneLine(String.valueOf(e.getMessage()));
             return isRetryable(e) ? Call.Reply.transientFailure(text) : Call.Reply.permanentFailure(text);
         } catch (UncheckedIOException e) {
             return Call.Reply.permanentFailure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return Call.Reply.permanentFailure("its backup can no longer be read");
+            return Call.Reply.permanentFailure("The backup can no longer be read.");
         }
     }
 
@@ -142,7 +143,8 @@ final class ApplyBackups {
         return Optional.of(new Call(detail, Duration.ofSeconds(1), () -> {
             Optional<ClusterQuery> account = cluster.account(stream.account());
             if (account.isEmpty()) {
-                return Call.Reply.permanentFailure("there are no credentials for its account.");
+                return Call.Reply.permanentFailure(
+                        "No credentials for account " + Messages.quote(stream.account()) + ".");
             }
             return missing.createMissing(account.get())
                     .map(failure -> Call.Reply.transientFailure(failure + "."))

@@ -112,7 +112,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             try {
                 account(name).ifPresent(q -> connections.put(name, q));
             } catch (QueryFault e) {
-                unlisted.add("account " + Messages.quote(name) + ": " + e.getMessage());
+                unlisted.add("account " + Messages.quote(name) + ": " + Messages.toOneLine(e.getMessage()));
             }
         }
         ClusterSnapshot snapshot = new Observer(systemConnection(), connections, Timeouts.DEFAULT, console.clock()::now)
@@ -183,9 +183,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             }
             throw new QueryFault(
                     e.reason(),
-                    e.getMessage() + " This is the login to the account " + Messages.quote(name)
-                            + ": check it, or give another login with --account-context " + Messages.sanitize(name)
-                            + "=NAME.");
+                    e.getMessage() + "\n\nCheck the credentials for account " + Messages.quote(name)
+                            + ", or pass others with `--account-context " + Messages.sanitize(name) + "=NAME`.");
         }
     }
 
@@ -194,7 +193,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         ConnectionSettings settings =
                 credentials().accounts().get(action.stream().account());
         if (settings == null) {
-            return Call.Reply.permanentFailure("there is no login to its account");
+            return Call.Reply.permanentFailure("No credentials for account "
+                    + Messages.quote(action.stream().account()) + ".");
         }
         try (var transfer = JnatsTransfer.connect(settings, accounts().greetings(settings))) {
             return backups.restore(action, transfer, sending);

@@ -34,14 +34,21 @@ final class ApplyLock implements AutoCloseable {
             throw ApplyFailure.refused(
                     Reason.LOCK_HELD,
                     """
-                    Another apply is working on this cluster now: %s. No changes were made. Wait until it has finished,
-                    then run this command again.""",
+                    another apply holds the cluster lock
+
+                    No changes were made. Lock holder: %s.
+
+                    Wait until the other apply has finished, then run this command again.""",
                     Messages.sanitizeSentence(other.holder().description()));
         }
         if (state instanceof State.Unknown unknown) {
             throw ApplyFailure.refused(Reason.LOCK_UNKNOWN, """
-                    The cluster lock cannot be checked, so no changes were made. %s Fix the cause and run this command
-                    again. If you are sure that no other apply is running, add `--no-lock`.""", unknown.cause());
+                    cannot check the cluster lock
+
+                    No changes were made. %s
+
+                    Fix the cause, then run this command again. If you are sure that no other apply is running,
+                    pass `--no-lock`.""", unknown.cause());
         }
     }
 
@@ -65,7 +72,7 @@ final class ApplyLock implements AutoCloseable {
             state = lock.check();
         }
         if (state instanceof State.Unknown unknown) {
-            throw QueryFault.unreachable("The cluster lock cannot be checked. " + unknown.cause());
+            throw QueryFault.unreachable("cannot check the cluster lock\n\n" + unknown.cause());
         }
         return state instanceof State.HeldBy other ? Optional.of(other.holder().description()) : Optional.empty();
     }

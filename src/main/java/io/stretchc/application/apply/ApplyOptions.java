@@ -2,7 +2,9 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.SiteName;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param out the directory of the compiled configurations
  * @param moves how many streams may move at the same time
  * @param moveMegabytes how many megabytes of streams may move at the same time
+ * @param isPlanShown whether this command has just created the plan and printed its summary
  */
 public record ApplyOptions(
         String file,
@@ -49,9 +52,15 @@ public record ApplyOptions(
         String out,
         int moves,
         long moveMegabytes,
+        boolean isPlanShown,
         Connection connection) {
     /** Returns whether the operator can be asked: there is a terminal, and standard input is not the plan. */
     boolean canAsk(Console console) {
         return console.isInteractive() && !file.equals("-");
+    }
+
+    /** Returns what a suggested command for this cluster ends with: the topology file and the connection options. */
+    String commandArguments(Path topologyFile) {
+        return DisplayedArgument.quote(topologyFile.toString()) + connection.toArguments();
     }
 }

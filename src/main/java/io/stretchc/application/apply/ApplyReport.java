@@ -10,85 +10,104 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StepId;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Prints the result of a run of {@code apply}, or of a dry run. */
+/** Prints the start and the result of a run of {@code apply}, or of a dry run. */
 record ApplyReport(Console console, ApplyOptions options, Plan plan) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApplyReport.class);
 
     /** Prints what each step would do in this snapshot. */
     void printDryRun(ClusterSnapshot snapshot, Progress progress) {
         List<Step> steps = plan.steps();
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
-            console.println("[" + (i + 1) + "/" + steps.size() + "] " + step.id() + ": "
-                    + describeReadiness(step, snapshot, progress));
+            console.println("[" + (i + 1) + "/" + steps.size() + "] " + StepLabels.title(step) + " [" + step.id()
+                    + "]: " + describeReadiness(step, snapshot, progress));
         }
-        console.say("This was a dry run: nothing was changed and nothing was written.");
+        console.say("Dry run complete. No changes were made.");
     }
 
     private static String describeReadiness(Step step, ClusterSnapshot snapshot, Progress progress) {
         if (progress.state(step.id()) == StepState.SKIPPED) {
-            return "skipped by an earlier run";
+            return "skipped in an earlier run";
         }
         if (progress.isDone(step.id())) {
-            return "done by an earlier run";
+            return "done in an earlier run";
         }
         boolean hasPostconditions = !step.after().isEmpty();
         if (hasPostconditions && step.after().stream().allMatch(condition -> condition.holds(snapshot))) {
-            return "already holds";
+            return "no change in the current state";
         }
         Optional<Condition> unmet = step.before().stream()
                 .filter(condition -> !condition.holds(snapshot))
                 .findFirst();
         if (unmet.isPresent()) {
-            return "waits for: " + unmet.get().describe();
+            return "waits until " + unmet.get().describe();
         }
         if (hasPostconditions && step.action().is(WAITS)) {
-            return "waits for: " + step.after().get(0).describe();
+            return "waits until " + step.after().get(0).describe();
         }
-        return "can be done now";
+        return "ready";
     }
 
     /** Prints that all steps are done, and the invariants that are still violated. */
     void printFinished(Progress progress, List<String> violations) {
-        int total = plan.steps().size();
-        Collection<StepId> skipped = progress.skipped();
-        String steps = skipped.isEmpty()
-                ? "all " + total + " steps"
-                : Messages.format("%s of %s steps, with %s skipped", total - skipped.size(), total, skipped);
-        String result = violations.isEmpty()
-                ? ", and the cluster is as this plan leaves it."
-                : ". These conditions should hold at the end, but do not:";
-        console.say("done: " + steps + result);
-        violations.forEach(violation -> console.say("  " + violation));
+        List<String> skipped = plan.steps().stream()
+                .filter(step -> progress.state(step.id()) == StepState.SKIPPED)
+                .map(StepLabels::title)
+                .toList();
+        String steps = Messages.format(
+                "%s of %s [step|steps] done",
+                plan.steps().size() - skipped.size(), plan.steps().size());
+        if (!skipped.isEmpty()) {
+            console.say("Skipped steps:" + ApplyFailure.formatList(skipped));
+        }
+        if (violations.isEmpty()) {
+            console.say("Apply complete: " + steps + ".");
+        } else {
+            console.say("Apply finished with failed health checks: " + steps + ".");
+            printViolations(violations);
+        }
     }
 
-    /** Prints the time since the program started, less the time that the operator took to approve the plan. */
-    void printDuration(Progress progress, Duration approvalTime) {
-        double totalSeconds = (console.clock().nanos() - console.clock().begun() - approvalTime.toNanos()) / 1e9;
-        progress.finished().ifPresent(finished -> {
-            double preparationSeconds = Math.max(0, totalSeconds - finished.millis() / 1e3);
-            double pollingSeconds = finished.addedMillis() / 1e3;
-            console.say(String.format(
-                    Locale.ROOT,
-                    "%s took %.1f s. stretchc itself used %.1f s of that: %.1f s to look at the cluster and to"
-                            + " check the plan, and %.1f s during the steps; the rest was waiting for the"
-                            + " cluster.",
-                    progress.runs() > 1 ? "This run" : "All of this",
-                    totalSeconds,
-                    preparationSeconds + pollingSeconds,
-                    preparationSeconds,
-                    pollingSeconds));
-        });
+    void printViolations(List<String> violations) {
+        violations.forEach(violation -> console.say("  FAIL " + violation));
+    }
+
+    /** Prints which plan is applied, and how much of it is left. */
+    void printStart(String planId, Progress progress, String journal) {
+        long pending = plan.steps().stream()
+                .filter(step -> !progress.isDone(step.id()))
+                .count();
+        String steps = Messages.formatCount(plan.steps().size(), "step");
+        String start = pending == plan.steps().size()
+                ? "Applying plan " + Plan.shortId(planId) + ": " + steps
+                : "Resuming plan " + Plan.shortId(planId) + ": " + pending + " of " + steps + " left";
+        console.say(start + ". Journal: " + journal);
+    }
+
+    /** Logs the time since the program started, less the time that the operator took to approve the plan. */
+    void logDuration(Progress progress, Duration approvalTime) {
+        long totalNanos = console.clock().nanos() - console.clock().begun() - approvalTime.toNanos();
+        progress.finished()
+                .ifPresent(finished -> LOG.debug(
+                        "This run took {}, including {} before the first step and at most {} of polling overhead",
+                        Messages.formatSeconds(totalNanos),
+                        Messages.formatSeconds(
+                                Math.max(0, totalNanos - TimeUnit.MILLISECONDS.toNanos(finished.millis()))),
+                        Messages.formatSeconds(TimeUnit.MILLISECONDS.toNanos(finished.addedMillis()))));
     }
 
     /** Prints the command that follows a finished plan: {@code ok-to-stop} for drained servers, else {@code status}. */
@@ -100,7 +119,6 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
                         + drained.stream()
                                 .map(server -> DisplayedArgument.quote(server.text()))
                                 .collect(Collectors.joining(" "));
-        console.say("Next: stretchc " + command + " " + DisplayedArgument.quote(topologyFile.toString())
-                + options.connection().toArguments());
+        console.say("Next: stretchc " + command + " " + options.commandArguments(topologyFile));
     }
 }

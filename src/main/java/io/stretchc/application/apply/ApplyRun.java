@@ -89,21 +89,23 @@ public final class ApplyRun {
         try {
             if (plan.isEmpty()) {
                 new Approval(console, options, plan, planId, new Progress(), user).checkId();
-                console.say("Nothing to do: this plan has no steps, so the cluster was not contacted.");
+                console.say("Nothing to do: the plan has no steps. The cluster was not contacted.");
                 return ExitCode.OK;
             }
             try (var journal = JournalFile.open(options, planId, console.err())) {
-                boolean isResumed = journal.progress.hasAnyCall();
-                var source = new PlanTopology(console, options, plan, isResumed);
+                var source = new PlanTopology(console, options, plan, journal.progress);
                 LiveTopology topology = source.find();
                 try (var cluster = new ApplyCluster(
                         options.connection(), console, topology.topology(), plan, backups, lockHolder())) {
                     return checkAndApply(source, topology, journal, cluster);
+                } catch (ApplyFailure e) {
+                    return console.fail(
+                            ExitCode.of(e),
+                            new ReplanCommand(options, plan, source.file(), journal.progress).appendTo(e));
                 }
             }
         } catch (ApplyFailure e) {
-            console.say((e.kind() == ApplyFailure.Kind.REFUSED ? "refused: " : "stretchc: ") + e.getMessage());
-            return ExitCode.of(e);
+            return console.fail(ExitCode.of(e), e.getMessage());
         }
     }
 
@@ -180,14 +182,12 @@ public final class ApplyRun {
         }
         Instant end = finished.at().truncatedTo(ChronoUnit.SECONDS);
         if (finished.broken().isEmpty()) {
-            console.say("Nothing to do: this plan was applied to its end at " + end
-                    + ". `stretchc verify` shows the state of the cluster now. If the same has happened again,"
-                    + " make the plan again with `-o`.");
+            console.say("Nothing to do: this plan was already applied at " + end
+                    + ". If the cluster needs it again, create a new plan with `-o`.");
             return true;
         }
-        console.say("All steps of this plan were done at " + end
-                + ", but not everything held that must hold at the end. It is checked again:");
-        finished.broken().forEach(violation -> console.say("  " + violation));
+        console.say("This plan was applied at " + end + ", but these health checks failed. Checking them again.");
+        report.printViolations(finished.broken());
         return false;
     }
 
@@ -219,7 +219,13 @@ public final class ApplyRun {
             PlanTopology source, LiveTopology topology, Progress progress, ClusterSnapshot snapshot)
             throws ApplyFailure {
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
-        var staleness = new StalePlanCheck(comparison, plan, source, topology, backups, snapshot);
+        var staleness = new StalePlanCheck(
+                comparison,
+                plan,
+                topology,
+                backups,
+                snapshot,
+                new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
         StreamSettingConflicts.check(plan, progress, snapshot);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(topology, snapshot);
@@ -234,8 +240,7 @@ public final class ApplyRun {
         }
         staleness.checkResumedRun();
         reconstructed.forEach(progress::add);
-        console.say("The cluster shows that this plan was begun, and there is no journal of that run. Resuming"
-                + " from the observed state.");
+        console.say("This plan is partly applied, but its journal is missing. Resuming from the state of the cluster.");
         return Optional.empty();
     }
 
@@ -298,13 +303,8 @@ public final class ApplyRun {
             LiveTopology topology, JournalFile journal, ApplyCluster cluster, Driver driver, Consent consent)
             throws ApplyFailure, RecorderFault {
         Progress progress = journal.progress;
-        boolean isResumed = progress.runs() > 0;
         journalRunStart(journal, consent);
-        long doneSteps =
-                plan.steps().stream().filter(s -> progress.isDone(s.id())).count();
-        console.say((isResumed ? "continuing " : "applying ") + Plan.shortId(planId) + ": "
-                + (plan.steps().size() - doneSteps) + " of " + plan.steps().size() + " steps to do; journal: "
-                + journal.name);
+        report.printStart(planId, progress, journal.name);
         ExecutorService threads = Threads.pool("apply", CALL_THREADS);
         var onExit = new ShutdownHook(() -> handleInterrupt(journal), ExitCode.STOPPED.number());
         try {
@@ -330,8 +330,10 @@ public final class ApplyRun {
             throw e;
         } catch (RecorderFault e) {
             throw ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
-                    %s Everything that was done is in the journal. Fix the cause, then run apply again: it continues where
-                    it stopped.""", e.getMessage());
+                    %s
+
+                    The journal has every change made so far. Fix the cause, then run this command again to
+                    resume.""", e.getMessage());
         } finally {
             threads.shutdownNow();
             onExit.close();
@@ -365,8 +367,9 @@ public final class ApplyRun {
         } catch (RecorderFault e) {
             if (isResumed) {
                 throw ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
-                        %s Nothing more was done. Free some space, then run apply again: it continues where it
-                        stopped.""", e.getMessage());
+                    %s
+
+                    No further changes were made. Free some disk space, then run this command again to resume.""", e.getMessage());
             }
             throw new RecorderFault(e.getMessage() + JournalFile.NOTHING_DONE);
         }
@@ -375,7 +378,7 @@ public final class ApplyRun {
     /** Handles Ctrl-C: closing the journal keeps any further call from being made. */
     private void handleInterrupt(JournalFile journal) {
         journal.closeWith(new Entry.Stopped(console.clock().now(), null, "interrupted", ExitCode.STOPPED.number()));
-        console.say("interrupted; run apply again to continue.");
+        console.say("Apply interrupted. Run this command again to resume.");
         console.err().flush();
     }
 
@@ -383,12 +386,13 @@ public final class ApplyRun {
         if (end instanceof Engine.End.Paused paused) {
             journal.write(new Entry.Stopped(
                     console.clock().now(), paused.after(), "paused, as requested", ExitCode.STOPPED.number()));
-            console.say("paused after " + Messages.quote(paused.after()) + "; run apply again to continue.");
+            console.say("Apply paused after step " + Messages.quote(paused.after())
+                    + ". To resume, run this command without `--pause-after`.");
             return ExitCode.STOPPED;
         }
         List<String> violations = ((Engine.End.Finished) end).broken();
         report.printFinished(journal.progress, violations);
-        report.printDuration(journal.progress, approvalTime);
+        report.logDuration(journal.progress, approvalTime);
         return violations.isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
@@ -426,8 +430,8 @@ public final class ApplyRun {
         if (!missing.isEmpty()) {
             throw ApplyFailure.refused(
                     Reason.CREDENTIALS_MISSING,
-                    "No changes were made: the plan changes streams of accounts whose credentials are missing.%s",
-                    missing.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
+                    "the plan changes streams in accounts without credentials\n\nNo changes were made.\n\n%s",
+                    missing.stream().map(Messages::toOneLine).collect(Collectors.joining("\n")));
         }
         for (String account : accounts) {
             try {

@@ -1,6 +1,7 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
@@ -10,8 +11,8 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
-import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.run.StepLabels;
+import io.stretchc.render.PlanSummary;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -21,7 +22,7 @@ import java.util.TreeMap;
  */
 record Approval(Console console, ApplyOptions options, Plan plan, String planId, Progress progress, String user) {
     private static final int MIN_ID_DIGITS = 12;
-    private static final int MAX_LISTED_STEPS = 20;
+
     private static final String APPROVED_BY_ID = "id";
     private static final String APPROVED_BY_YES = "yes";
     private static final String APPROVED_AT_TERMINAL = "terminal";
@@ -29,9 +30,13 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     /** Refuses an approval that names another plan. */
     void checkId() throws ApplyFailure {
         if (options.approve() != null && !matchesPlanId(options.approve())) {
-            throw ApplyFailure.refused(Reason.APPROVAL_OF_OTHER_PLAN, """
-                    The approval names the id `%s`, but the id of this plan is %s. Read the plan with `stretchc show`,
-                    then approve its id with at least its first %s digits.""", options.approve(), planId, MIN_ID_DIGITS);
+            throw ApplyFailure.refused(
+                    Reason.APPROVAL_OF_OTHER_PLAN, """
+                    `--approve %s` does not match this plan
+
+                    The id of this plan is %s.
+
+                    Review the plan with `stretchc show`, then pass at least the first %s characters of its id.""", Messages.sanitize(options.approve()), planId, MIN_ID_DIGITS);
         }
     }
 
@@ -41,8 +46,9 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         for (SiteName site : options.attested()) {
             if (!plan.sitesToAttest().isEmpty() && !plan.sitesToAttest().contains(site)) {
                 throw ApplyFailure.refused(Reason.ATTESTATION_OF_OTHER_SITE, """
-                        The plan needs no attestation that the site `%s` is lost; it needs one for
-                        %s.""", site, plan.sitesToAttest());
+                    the plan does not declare site `%s` lost
+
+                    It fails over from %s. Check the value of `--attest-lost`.""", site, plan.sitesToAttest());
             }
         }
         if (!canAsk()) {
@@ -54,7 +60,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     Consent obtainConsent(Driver driver) throws ApplyFailure {
         String given = approvalMethod();
         if (given.equals(APPROVED_AT_TERMINAL) && progress.approved().isEmpty()) {
-            askApproval(plan.irreversible());
+            askApproval();
         }
         var attested = new TreeMap<SiteName, String>();
         for (SiteName site : plan.sitesToAttest()) {
@@ -66,12 +72,17 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
                 requireAnswer(
                         site.text(),
                         Messages.format("""
-                        From outside, a site that is cut off looks like one that is dead. If the servers of `%s` are not
-                        running and will not start by themselves, type the name of the site:""", site),
+                    stretchc cannot tell a site that is down from one that is partitioned. Failing over from a
+                    running site causes split-brain.
+
+                    To confirm that the servers of site `%s` are down and fenced, type the name of the site:""", site),
                         Messages.format("""
-                        Nobody has confirmed that the site `%s` is gone, and from outside a network partition looks the
-                        same. If you know that it is gone, give `--attest-lost %s --reason
-                        "..."`.""", site, Messages.sanitize(site.text())));
+                    site `%s` has not been declared lost
+
+                    stretchc cannot tell a site that is down from one that is partitioned. Failing over from a
+                    running site causes split-brain.
+
+                    Confirm that its servers are down and fenced, then pass `--attest-lost %s --reason "..."`.""", site, Messages.sanitize(site.text())));
                 attested.put(site, askReason(site));
             }
         }
@@ -91,12 +102,13 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         String reason = options.reason();
         if (reason == null || reason.isBlank()) {
             reason = console.ask(
-                    Messages.format("How do you know that `%s` is down? The journal records this:", site) + " ");
+                    Messages.format("How did you verify that site `%s` is down? (recorded in the journal):", site)
+                            + " ");
         }
         if (reason.isBlank()) {
             throw ApplyFailure.refused(
                     Reason.ATTESTATION_WITHOUT_REASON,
-                    "Declaring the site `%s` lost needs a reason. Nothing was done.",
+                    "a reason is required to declare site `%s` lost\n\nNo changes were made.",
                     site);
         }
         return reason;
@@ -110,40 +122,71 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         if (options.copiesMade()) {
             return Consent.Copies.MADE_BY_OPERATOR;
         }
-        boolean isCopyPending = plan.steps().stream()
-                .anyMatch(step -> !step.action().serversToCopy().isEmpty() && !progress.isDone(step.id()));
-        if (!isCopyPending || driver.copies()) {
+        List<ServerName> serversToCopy = plan.steps().stream()
+                .filter(step -> !progress.isDone(step.id()))
+                .flatMap(step -> step.action().serversToCopy().stream())
+                .toList();
+        if (serversToCopy.isEmpty() || driver.copies()) {
             return Consent.Copies.MADE;
         }
-        requireAnswer("copied", """
-                Copy the stores of the servers that the step `copy-stores` names, then type `copied`:""", Messages.format("""
-                The stores of the survivors should be copied before the quorum is forced, but stretchc cannot copy
-                them here: copy them and give `--copies-made`, or go on without copies and give
-                `--no-copy-stores`."""));
+        requireAnswer("copied", Messages.format("""
+                    The plan needs a store backup of %s. Copy the store directory of [that server|each of them]
+                    while it runs, then type `copied`:""", serversToCopy), Messages.format("""
+                    the plan needs a store backup of %s
+
+                    stretchc cannot copy stores here: the topology has no `lifecycle.copy` command.
+
+                    Copy the store directories manually, then pass `--copies-made`. To continue without a store
+                    backup, pass `--no-copy-stores`.""", serversToCopy));
         return Consent.Copies.MADE_BY_OPERATOR;
     }
 
-    private void askApproval(List<Step> irreversible) throws ApplyFailure {
-        if (!canAsk() && options.yes()) {
-            StepId first = irreversible.get(0).id();
-            throw ApplyFailure.refused(Reason.IRREVERSIBLE_STEPS_NEED_ID, """
-                    `--yes` does not approve what cannot be undone, and the plan has %s such [step|steps], from `%s` on. Give
-                    `--approve %s` when you have read the plan.""", irreversible.size(), first, shortId());
+    /** The id is accepted too, because earlier versions asked for it. */
+    private void askApproval() throws ApplyFailure {
+        if (!canAsk()) {
+            throw missingApproval();
         }
-        boolean isReversible = irreversible.isEmpty();
-        if (canAsk()) {
-            console.say("The plan " + shortId() + " has " + plan.steps().size() + " steps; "
-                    + (isReversible ? "all can be undone." : irreversible.size() + " cannot be undone:"));
-            irreversible.stream().limit(MAX_LISTED_STEPS).forEach(s -> console.say("  " + s.id()));
+        printSummary();
+        String answer = console.ask(
+                Messages.format("Apply plan %s to cluster `%s`? Type `yes` to approve:", shortId(), plan.cluster())
+                        + " ");
+        if (!answer.equals("yes") && !matchesPlanId(answer)) {
+            throw cancelled("yes");
         }
-        requireAnswer(
-                isReversible ? "yes" : shortId(),
-                isReversible
-                        ? "Type `yes` to approve it:"
-                        : "Type the first " + MIN_ID_DIGITS + " digits of its id to approve it:",
-                Messages.format("""
-                        The plan is not approved yet. Read it with `stretchc show`, then give `--approve
-                        %s`%s.""", shortId(), isReversible ? ", or `--yes`" : ""));
+    }
+
+    private ApplyFailure missingApproval() {
+        if (options.yes()) {
+            return ApplyFailure.refused(Reason.IRREVERSIBLE_STEPS_NEED_ID, """
+                    `--yes` cannot approve a plan with irreversible steps
+
+                    %s
+
+                    Review the plan with `stretchc show`, then pass `--approve %s`.""", listIrreversibleSteps(), shortId());
+        }
+        return ApplyFailure.refused(
+                Reason.CONSENT_MISSING, """
+                    the plan is not approved
+
+                    Review it with `stretchc show`, then pass `--approve %s`%s.""", shortId(), plan.irreversible().isEmpty() ? " or `--yes`" : "");
+    }
+
+    private void printSummary() {
+        if (!options.isPlanShown()) {
+            console.say(Messages.sanitizeSentence(plan.title()));
+            console.say(PlanSummary.headline(plan));
+            console.err().println();
+            console.err().print(PlanSummary.dataAtRisk(plan, console.messageScreen()));
+        }
+        console.err().println();
+        console.say(plan.irreversible().isEmpty() ? "No step is irreversible." : listIrreversibleSteps());
+        console.err().println();
+    }
+
+    private String listIrreversibleSteps() {
+        return "Irreversible steps:"
+                + ApplyFailure.formatList(
+                        plan.irreversible().stream().map(StepLabels::title).toList());
     }
 
     /**
@@ -155,10 +198,15 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         if (!canAsk()) {
             throw ApplyFailure.refused(Reason.CONSENT_MISSING, "%s", refusal);
         }
-        if (!console.ask(question + " ").replaceFirst("^sha256:", "").equals(expectedAnswer)) {
-            throw ApplyFailure.refused(
-                    Reason.WRONG_ANSWER, "The answer was not `%s`. Nothing was done.", expectedAnswer);
+        console.err().println();
+        if (!console.ask(question + " ").equals(expectedAnswer)) {
+            throw cancelled(expectedAnswer);
         }
+    }
+
+    private static ApplyFailure cancelled(String expectedAnswer) {
+        return ApplyFailure.refused(
+                Reason.WRONG_ANSWER, "apply cancelled: you did not type `%s`\n\nNo changes were made.", expectedAnswer);
     }
 
     private boolean canAsk() {

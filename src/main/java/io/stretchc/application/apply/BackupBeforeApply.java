@@ -39,7 +39,9 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
                     .backUp(snapshot, accounts, List.of(), List.of());
         } catch (BackupException | CredentialsException e) {
             throw ApplyFailure.refused(
-                    Reason.BACKUP_FAILED, "There is no backup, and nothing was done. %s", e.getMessage());
+                    Reason.BACKUP_FAILED,
+                    "the backup before the first step failed\n\nNo changes were made. %s",
+                    Messages.toOneLine(e.getMessage()));
         }
         console.err().print(result.renderText());
         requireStreamsWithLeader(result, snapshot, directory);
@@ -51,12 +53,12 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
      */
     void takeUnlessPresent(String directory, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
         if (Directories.list(Path.of(directory)).isEmpty()) {
-            console.say("There is no backup from before this plan began, so the streams are saved as they are now.");
+            console.say("No backup from before this plan was found. Backing up the streams in their current state.");
             take(directory, snapshot);
         } else {
             console.say(Messages.format("""
-                    No new backup is taken: `%s` may hold the only one from before this plan began. To check it:
-                    stretchc restore-stream %s --check""", directory, DisplayedArgument.quote(directory)));
+                    Skipping the backup: `%s` may hold the only one from before this plan started. To verify it,
+                    run: stretchc restore-stream %s --check""", directory, DisplayedArgument.quote(directory)));
         }
     }
 
@@ -73,9 +75,12 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
                 .toList();
         if (!unsaved.isEmpty()) {
             throw ApplyFailure.refused(Reason.BACKUP_INCOMPLETE, """
-                    No changes were made, because %s could not be backed up; the reasons are above. Fix them and run
-                    this command again. To continue with the other backups in %s, leave out
-                    `--backup-to`.""", unsaved, DisplayedArgument.quote(directory));
+                    cannot back up %s
+
+                    No changes were made. The causes are listed above. The backups of the other streams are in %s.
+
+                    Fix the causes, then run this command again. To apply the plan with an incomplete backup,
+                    omit `--backup-to`.""", unsaved, DisplayedArgument.quote(directory));
         }
     }
 }

@@ -56,7 +56,7 @@ record ConfigurationDrift(
                 .map(ReportedChange::of)
                 .filter(change -> !before.changes().contains(change))
                 .map(change -> Messages.format(
-                        "`%s` of server `%s` is now %s, and the plan expects %s",
+                        "`%s` of server `%s` is now %s, but the plan expects %s",
                         change.setting(),
                         before.server(),
                         formatValue(change.before()),
@@ -75,12 +75,12 @@ record ConfigurationDrift(
 
     private Optional<String> changedDigest(ObservedConfiguration before, LiveMatch match) {
         String cause = match.verdict() == LiveMatch.Verdict.UNCONFIRMED
-                ? "; comparing it with the plan's needs every variable of the configuration"
-                : ", so a setting that it does not report has changed, such as a user or a permission";
+                ? " (to compare it with the plan, set every environment variable that the configuration uses)"
+                : ": a setting that servers do not report has changed, such as a user or a permission";
         return snapshot.server(before.server())
                 .map(server -> server.now().configDigest())
                 .filter(digest -> !before.digest().isEmpty() && !digest.equals(before.digest()))
-                .map(digest -> "server " + Messages.quote(before.server())
-                        + " has loaded a configuration with another digest" + cause);
+                .map(digest ->
+                        "server " + Messages.quote(before.server()) + " has a different configuration digest" + cause);
     }
 }

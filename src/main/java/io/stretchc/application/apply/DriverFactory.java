@@ -27,6 +27,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Step;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,12 +64,13 @@ record DriverFactory(
             }
             Driver.Outcome prediction = driver.foreseen(step.action()).orElse(null);
             if (prediction instanceof Driver.Outcome.Failed failed) {
-                refuseOrWarn("Step " + Messages.quote(step.id()) + " cannot be done. " + failed.why());
+                refuseOrWarn(
+                        "step " + StepLabels.idAndTitle(step) + " would fail\n\nNo changes were made. " + failed.why());
             }
             if (prediction instanceof Driver.Outcome.ByPerson manual) {
                 manualStepsByReason
                         .computeIfAbsent(manual.what(), k -> new ArrayList<>())
-                        .add(step.id().text());
+                        .add(StepLabels.title(step));
             }
         }
         if (driver instanceof CommandDriver commands) {
@@ -77,16 +79,21 @@ record DriverFactory(
                 refuseOrWarn(refusal.get());
             }
         }
-        manualStepsByReason.forEach((reason, steps) -> console.say("You will have to do " + Messages.quoteAll(steps)
-                + " by hand when apply asks for it: " + reason + "."));
+        manualStepsByReason.forEach((reason, titles) -> console.say("These steps are manual, because " + reason
+                + ". Apply will prompt you for each:" + ApplyFailure.formatList(titles)));
         return driver;
     }
 
-    private void refuseOrWarn(String reason) throws ApplyFailure {
+    private void refuseOrWarn(String message) throws ApplyFailure {
+        refuseOrWarn(Reason.DRIVER_CANNOT_PERFORM_STEP, message);
+    }
+
+    /** A dry run reports every obstacle instead of stopping at the first. */
+    private void refuseOrWarn(Reason reason, String message) throws ApplyFailure {
         if (!options.dryRun()) {
-            throw ApplyFailure.refused(Reason.DRIVER_CANNOT_PERFORM_STEP, "%s So nothing is done.", reason);
+            throw ApplyFailure.refused(reason, "%s", message);
         }
-        console.say(reason);
+        console.say("Warning: " + Messages.toOneLine(message));
     }
 
     /** Refuses to deploy compiled configurations that are older than the topology file. */
@@ -101,19 +108,16 @@ record DriverFactory(
                 .collect(Collectors.toSet());
         Optional<Path> outdatedFile = CompiledFiles.findOutdated(console, options.out(), file, servers);
         if (outdatedFile.isPresent()) {
-            String reason = Messages.quote(outdatedFile.get())
-                    + " is older than the topology, so the servers would not get the change.";
-            if (!options.dryRun()) {
-                throw ApplyFailure.refused(
-                        Reason.COMPILED_FILES_OUTDATED,
-                        """
-                        %s Write it anew, then apply again: stretchc compile %s --out
-                        %s""",
-                        reason,
-                        DisplayedArgument.quote(file),
-                        DisplayedArgument.quote(options.out()));
-            }
-            console.say(reason);
+            refuseOrWarn(
+                    Reason.COMPILED_FILES_OUTDATED,
+                    Messages.format(
+                            """
+                    the compiled configuration `%s` is out of date
+
+                    The servers would not get the change in the topology.
+
+                    Compile it, then run this command again: stretchc compile %s --out %s""",
+                            outdatedFile.get(), DisplayedArgument.quote(file), DisplayedArgument.quote(options.out())));
         }
     }
 
@@ -179,9 +183,9 @@ record DriverFactory(
         try {
             return new BinaryFinder(console.environment(), console::say, console.clock()::now)
                     .find(WantedVersion.exactly(version))
-                    .orElseThrow(() -> LocalServerException.refused("No nats-server " + version
-                            + " was found to start servers with. Get it with `stretchc lab fetch " + version
-                            + "`."));
+                    .orElseThrow(() -> LocalServerException.refused("nats-server " + version
+                            + " was not found on this machine\n\nDownload it: stretchc lab fetch "
+                            + version));
         } catch (BinaryException e) {
             throw LocalServerException.refused(e.oneLine());
         }

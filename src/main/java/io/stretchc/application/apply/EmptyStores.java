@@ -6,6 +6,7 @@ import io.stretchc.driver.EmptyStoreConfirmation;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
@@ -42,8 +43,8 @@ final class EmptyStores implements EmptyStoreConfirmation {
         }
         return options.canAsk(console)
                 && console.ask(Messages.format("""
-                        `%s` must start with an empty store, and stretchc cannot check that. On the host `%s`, rename `%s`
-                        if it has any files. Then type `empty`:""", server.name(), server.host(), server.storeDir()) + " ")
+                    Server `%s` must start with an empty store, which stretchc cannot verify. On host `%s`, rename
+                    `%s` if it contains files. Then type `empty`:""", server.name(), server.host(), server.storeDir()) + " ")
                         .equals("empty");
     }
 
@@ -71,12 +72,14 @@ final class EmptyStores implements EmptyStoreConfirmation {
     private String describeRefusal(Step step, Action start) {
         String remedy = findPendingStop(start)
                 .map(stop -> Messages.format("""
-                        apply with `--pause-after %s`, rename the store, then apply with `--stores-empty`""", stop.id()))
-                .orElse("check that the stores of the servers that the plan starts empty have no files, then apply"
-                        + " with `--stores-empty`");
+                        Apply with `--pause-after %s`, rename the store, then resume with `--stores-empty`.""", stop.id()))
+                .orElse("Check that all such stores are empty, then pass `--stores-empty`.");
         return Messages.format("""
-                Step `%s` needs an empty store, but `lifecycle` has no `set_aside` command, so `%s` could start with
-                old data. Add that command and plan again; or %s.""", step.id(), start.server(), remedy);
+                    server `%s` could start with old data
+
+                    Step %s needs an empty store, but `lifecycle` has no `set_aside` command. No changes were made.
+
+                    %s To automate this, add `set_aside` and create a new plan.""", start.server(), StepLabels.idAndTitle(step), remedy);
     }
 
     /** The option cannot be true of a server that is still to be stopped: it is using its store. */

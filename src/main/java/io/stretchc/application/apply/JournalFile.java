@@ -22,7 +22,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** The journal of a plan on disk: the entries of earlier runs, and those that this run adds. */
 public final class JournalFile implements AutoCloseable {
     /** The remedy for a journal that fails before the run has changed anything. */
-    static final String NOTHING_DONE = " Nothing was done. Check the free space and the permissions, or name another"
-            + " journal with `--journal`.";
+    static final String NOTHING_DONE = "\n\nNo changes were made. Check the free space and the permissions, or pass"
+            + " another file with `--journal`.";
 
     private static final JournalCodec.Reading.Good EMPTY_JOURNAL = new JournalCodec.Reading.Good(List.of(), 0, "");
 
@@ -55,29 +54,6 @@ public final class JournalFile implements AutoCloseable {
         this.lastLine = before.last();
     }
 
-    /** Returns the default path of the journal of a plan file. */
-    static String defaultPath(String plan) {
-        return plan + ".journal.jsonl";
-    }
-
-    /**
-     * Archives a finished plan and its journal before a new plan is written to the same file. The new plan may have the
-     * same id, because the second loss of a site looks like the first, and must not count as applied.
-     */
-    public static void archiveFinishedPlan(String plan, PrintWriter notes) throws IOException {
-        Path path = Path.of(defaultPath(plan));
-        Optional<Progress> applied = readProgress(path).filter(p -> p.finished().isPresent());
-        if (applied.isPresent()) {
-            archive(path, defaultPath(plan), applied.get(), notes);
-            if (Files.isRegularFile(Path.of(plan))) {
-                String archivedPlan = plan + "." + archiveSuffix(applied.get());
-                Files.copy(Path.of(plan), Path.of(archivedPlan), StandardCopyOption.REPLACE_EXISTING);
-                notes.println("The plan that was applied from this file is kept as `"
-                        + Messages.sanitizeSentence(archivedPlan) + "`.");
-            }
-        }
-    }
-
     /** Returns where a copy of the topology is kept while the plan is being applied. */
     public static Path topologyCopyPath(String plan) {
         return Path.of(plan + ".topology.yaml");
@@ -85,7 +61,7 @@ public final class JournalFile implements AutoCloseable {
 
     /** Returns whether the plan in this file has begun and is not finished. */
     public static boolean isInProgress(String plan) throws IOException {
-        return readProgress(Path.of(defaultPath(plan)))
+        return readProgress(Path.of(PlanFile.journalPath(plan)))
                 .filter(p -> p.hasAnyCall() && p.finished().isEmpty())
                 .isPresent();
     }
@@ -102,10 +78,10 @@ public final class JournalFile implements AutoCloseable {
                 return states;
             }
             problem = reading instanceof JournalCodec.Reading.Bad bad
-                    ? "cannot be shown. " + bad.reason()
-                    : "does not belong to this plan.";
+                    ? "is invalid\n\n" + bad.reason()
+                    : "belongs to another plan";
         } catch (IOException e) {
-            problem = "cannot be read: " + e.getMessage() + ".";
+            problem = "cannot be read: " + e.getMessage();
         }
         throw new CommandExitException(ExitCode.INVALID, "the journal " + Messages.quote(name) + " " + problem);
     }
@@ -118,13 +94,14 @@ public final class JournalFile implements AutoCloseable {
 
     /** Opens and locks the journal; a dry run only reads it. The journal of another plan is archived first. */
     static JournalFile open(ApplyOptions options, String plan, PrintWriter notes) throws ApplyFailure, RecorderFault {
-        String name = options.journal() == null ? defaultPath(options.file()) : options.journal();
+        String name = options.journal() == null ? PlanFile.journalPath(options.file()) : options.journal();
         try {
             Path path = Path.of(name);
             if (Files.exists(path) && !Files.isRegularFile(path)) {
                 throw ApplyFailure.invalid(Reason.JOURNAL_NOT_A_FILE, """
-                        The journal `%s` cannot be used: it is not a file. Nothing was done. Name another with
-                        `--journal`.""", name);
+                    the journal `%s` is not a regular file
+
+                    No changes were made. Pass another file with `--journal`.""", name);
             }
             if (options.dryRun()) {
                 JournalCodec.Reading.Good journal = Files.exists(path) ? requireValid(name, read(path)) : EMPTY_JOURNAL;
@@ -149,16 +126,16 @@ public final class JournalFile implements AutoCloseable {
                 }
             }
         } catch (IOException | InvalidPathException e) {
-            throw new RecorderFault("The journal " + Messages.quote(name) + " cannot be used: "
-                    + Messages.sanitizeSentence(String.valueOf(e.getMessage()))
-                    + "." + NOTHING_DONE);
+            throw new RecorderFault("cannot open the journal " + Messages.quote(name) + ": "
+                    + Messages.sanitizeSentence(String.valueOf(e.getMessage())) + NOTHING_DONE);
         }
     }
 
     private static AppendOnlyFile lock(Path path, String name) throws IOException, ApplyFailure {
         return AppendOnlyFile.open(path).orElseThrow(() -> ApplyFailure.refused(Reason.JOURNAL_IN_USE, """
-                        Another apply is using the journal `%s` now. Let it finish, or end it. If it was suspended with
-                        Ctrl-Z, `fg` continues it.""", name));
+                    another apply is using the journal `%s`
+
+                    Wait until it has finished, or stop it. If it was suspended with Ctrl-Z, resume it with `fg`.""", name));
     }
 
     /** A journal without entries belongs to any plan. */
@@ -174,8 +151,9 @@ public final class JournalFile implements AutoCloseable {
         String archivedName = name + "." + archiveSuffix(progress);
         AtomicFile.replace(path, Path.of(archivedName));
         if (progress.finished().isEmpty()) {
-            notes.println("An earlier plan with this file name was not applied to its end. Its journal is now `"
-                    + Messages.sanitizeSentence(archivedName) + "`.");
+            notes.println(
+                    "Warning: an earlier plan with this file name was only partly applied. Its journal was moved to `"
+                            + Messages.sanitizeSentence(archivedName) + "`.");
         }
     }
 
@@ -194,7 +172,11 @@ public final class JournalFile implements AutoCloseable {
             throws ApplyFailure {
         if (reading instanceof JournalCodec.Reading.Bad bad) {
             throw ApplyFailure.invalid(
-                    Reason.JOURNAL_INVALID, "The journal `%s` cannot be used. %s %s", name, bad.reason(), bad.remedy());
+                    Reason.JOURNAL_INVALID,
+                    "the journal `%s` is invalid\n\n%s\n\n%s",
+                    name,
+                    bad.reason(),
+                    bad.remedy());
         }
         return (JournalCodec.Reading.Good) reading;
     }
@@ -204,7 +186,7 @@ public final class JournalFile implements AutoCloseable {
             throw new IllegalStateException("a dry run writes nothing");
         }
         if (isClosed) {
-            throw new RecorderFault("Interrupted.");
+            throw new RecorderFault("apply was interrupted");
         }
         try {
             String line = codec.line(entries + 1, lastLine, entry);
@@ -216,8 +198,8 @@ public final class JournalFile implements AutoCloseable {
             entries++;
             lastLine = line;
         } catch (IOException e) {
-            throw new RecorderFault("The journal " + Messages.quote(name) + " cannot be written: "
-                    + Messages.sanitizeSentence(String.valueOf(e.getMessage())) + ".");
+            throw new RecorderFault("cannot write the journal " + Messages.quote(name) + ": "
+                    + Messages.sanitizeSentence(String.valueOf(e.getMessage())));
         }
         if (entry.step() == null && !(entry instanceof Entry.Finished)) {
             progress.add(entry); // the engine adds what it writes itself
@@ -252,7 +234,7 @@ public final class JournalFile implements AutoCloseable {
                 file.close();
             }
         } catch (IOException e) {
-            throw new RecorderFault("The journal " + Messages.quote(name) + " cannot be closed.");
+            throw new RecorderFault("cannot close the journal " + Messages.quote(name));
         }
     }
 }

@@ -37,8 +37,8 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
         Path helmValues = Path.of(options.out(), cluster.directory(), "helm");
         String instructions = fillPlaceholders(step.byHand().instructions());
         if (installsCompiledFileUnchanged(step.action()) && Files.isDirectory(helmValues)) {
-            return "for pods, `helm upgrade` with the values in " + Messages.quote(helmValues) + "; otherwise "
-                    + instructions;
+            return "on Kubernetes, run `helm upgrade` with the values in " + Messages.quote(helmValues)
+                    + ". Otherwise: " + instructions;
         }
         return instructions;
     }
@@ -64,7 +64,8 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
         return contextOption.replaceAll(Matcher.quoteReplacement(credentials.arguments()))
                 + credentials
                         .passwordVariable()
-                        .map(name -> ". The command takes the password from the variable " + Messages.quote(name))
+                        .map(name -> ". The command reads the password from the environment variable "
+                                + Messages.quote(name))
                         .orElse("");
     }
 

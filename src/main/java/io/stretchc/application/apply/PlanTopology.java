@@ -3,20 +3,18 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
-import io.stretchc.release.Technique;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,19 +29,19 @@ final class PlanTopology {
     private final Console console;
     private final ApplyOptions options;
     private final Plan plan;
-    private final boolean isResumed;
+    private final Progress progress;
     private @Nullable Path foundFile;
 
     /**
      * Creates a search.
      *
-     * @param isResumed whether an earlier run has begun the plan, which then continues even if the topology has changed
+     * @param progress that of earlier runs; a plan that has begun continues even if the topology has changed
      */
-    PlanTopology(Console console, ApplyOptions options, Plan plan, boolean isResumed) {
+    PlanTopology(Console console, ApplyOptions options, Plan plan, Progress progress) {
         this.console = console;
         this.options = options;
         this.plan = plan;
-        this.isResumed = isResumed;
+        this.progress = progress;
     }
 
     LiveTopology find() throws ApplyFailure, CredentialsException {
@@ -51,8 +49,9 @@ final class PlanTopology {
         if (candidates.isEmpty()) {
             throw ApplyFailure.refused(
                     Reason.TOPOLOGY_NOT_FOUND, """
-                    The topology `%s`, from which the plan was made, was not found. Name it with
-                    `--topology`.""", plan.topology().file());
+                    cannot find the topology `%s`, from which the plan was created
+
+                    Pass its path with `--topology`.""", plan.topology().file());
         }
         String expectedHash = expectedHash();
         LiveTopology last = null;
@@ -66,22 +65,26 @@ final class PlanTopology {
             if (matches) {
                 foundFile = file;
                 if (file.equals(savedCopy())) {
-                    console.say("The topology has changed since the plan was made. This plan goes on with the copy "
+                    console.say("The topology has changed since the plan was created. Resuming with the saved copy "
                             + file + ".");
                 }
                 return withStandbys(topology).withFailureScope(plan.scenario().site());
             }
         }
-        boolean isOtherCluster =
-                last != null && !last.topology().backbone().name().equals(plan.cluster());
+        if (last != null && !last.topology().backbone().name().equals(plan.cluster())) {
+            throw ApplyFailure.refused(Reason.TOPOLOGY_CHANGED, """
+                    the topology `%s` does not describe cluster `%s`
+
+                    Pass the topology that the plan was created from with `--topology`.""", candidates.get(0), plan.cluster());
+        }
         throw ApplyFailure.refused(
                 Reason.TOPOLOGY_CHANGED,
                 """
-                The topology `%s` is not the one that the plan was made from: it has changed since then%s. Name the right
-                topology with `--topology`, or make the plan again%s""",
+                    the plan is stale: the topology `%s` has changed since it was created
+
+                    Pass the original topology with `--topology`, or create a new plan.%s""",
                 candidates.get(0),
-                isOtherCluster ? ", or it describes another cluster" : "",
-                replanAdvice(candidates.get(0)));
+                new ReplanCommand(options, plan, candidates.get(0), progress).forSameGoal());
     }
 
     /** Adds the derived standby servers of the plan, and gives them configurations; a lab compiles its own. */
@@ -99,37 +102,11 @@ final class PlanTopology {
      * begun is created again and compared.
      */
     private String expectedHash() throws CredentialsException {
-        if (!plan.topology().hash().isEmpty() || !isResumed || !Files.isRegularFile(savedCopy())) {
+        if (!plan.topology().hash().isEmpty() || !progress.hasAnyCall() || !Files.isRegularFile(savedCopy())) {
             return plan.topology().hash();
         }
         return LiveTopology.load(savedCopy().toString(), console, options.connection())
                 .hash();
-    }
-
-    /** Returns the command that creates the plan again, as the end of a sentence. */
-    String replanAdvice(Path topology) {
-        var arguments = new ArrayList<>(plan.scenario().words());
-        Technique technique = plan.strategy().technique();
-        if (technique != null && technique != Technique.bestOn(plan.version())) {
-            arguments.addAll(List.of("--technique", technique.toString()));
-        }
-        if (options.backups() != null && plan.scenario().recovers()) {
-            arguments.addAll(List.of("--backups", options.backups()));
-        }
-        arguments.add(topology.toString());
-        return optionsToRepeat()
-                + ":\n  stretchc plan "
-                + arguments.stream().map(DisplayedArgument::quote).collect(Collectors.joining(" "))
-                + options.connection().toArguments()
-                + (options.file().equals("-") ? "" : " -o " + DisplayedArgument.quote(options.file()));
-    }
-
-    /** Reminds the operator of the options that the plan does not record. */
-    private String optionsToRepeat() {
-        if (plan.scenario().changesTopology()) {
-            return ", with `--from` and `--restart` if you used them";
-        }
-        return plan.scenario().former().isEmpty() ? "" : ", with `--from` as before";
     }
 
     /** The file in which the topology was found. */
@@ -144,14 +121,14 @@ final class PlanTopology {
     void saveCopy() {
         Path file = foundFile;
         Path copy = savedCopy();
-        if (file == null || options.file().equals("-") || (isResumed && Files.isRegularFile(copy))) {
+        if (file == null || options.file().equals("-") || (progress.hasAnyCall() && Files.isRegularFile(copy))) {
             return;
         }
         try {
             AtomicFile.write(copy, Files.readString(file));
         } catch (IOException e) {
-            console.say(
-                    "The topology cannot be copied to " + copy + ". Do not change it before this plan is at its end.");
+            console.say("Warning: cannot copy the topology to " + copy
+                    + ". Do not edit it until this plan is fully applied.");
         }
     }
 
@@ -161,7 +138,7 @@ final class PlanTopology {
 
     private List<Path> candidateFiles() throws CredentialsException {
         List<Path> files = new ArrayList<>(originalFiles());
-        if (isResumed && Files.isRegularFile(savedCopy())) {
+        if (progress.hasAnyCall() && Files.isRegularFile(savedCopy())) {
             files.add(savedCopy());
         }
         return files;

@@ -49,12 +49,14 @@ final class PlannedStandbys {
                                 path); // with the usual mode, which is kept: the server may run as another user
                     }
                     AtomicFile.write(path, file.text());
-                    console.say("Wrote " + path + " for a standby server that the topology does not declare.");
+                    console.say("Generated " + path + " for a standby server that is not declared in the topology.");
                 }
             } catch (IOException e) {
                 throw ApplyFailure.refused(Reason.STANDBY_CONFIGURATION_UNWRITABLE, """
-                        No changes were made: the configuration %s of a standby server cannot be written. Check the
-                        permissions of its directory, or name a writable copy with `--out`.""", path);
+                    cannot write %s, the configuration of a standby server
+
+                    No changes were made. Check the permissions of its directory, or pass a writable copy of it
+                    with `--out`.""", path);
             }
         }
     }

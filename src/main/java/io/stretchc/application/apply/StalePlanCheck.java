@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.LiveTopology;
@@ -9,14 +8,12 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
-import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Staleness;
@@ -31,11 +28,11 @@ import java.util.stream.Stream;
 record StalePlanCheck(
         TopologyComparison comparison,
         Plan plan,
-        PlanTopology source,
+
         LiveTopology topology,
         ApplyBackups backups,
-        ClusterSnapshot snapshot) {
-    private static final int MAX_LISTED_CHANGES = 8;
+        ClusterSnapshot snapshot,
+        StalePlanRefusal refusal) {
 
     /**
      * Refuses to replace a server configuration that somebody changed after the plan was created.
@@ -76,14 +73,13 @@ record StalePlanCheck(
             return Optional.of(nothing.why());
         }
         if (replanned instanceof PlanResult.Refused refused) {
-            var text = new StringBuilder(
-                    "The plan does not fit the present state of the cluster." + describeUnreachableServers());
-            for (Refusal reason : refused.reasons()) {
-                text.append("\n  ").append(reason.problem()).append(' ').append(reason.remedy());
-            }
-            throw ApplyFailure.refused(Reason.PLAN_NO_LONGER_POSSIBLE, "%s", text);
+            throw refusal.ofRefusals(refused.reasons());
         }
-        refuseIfDifferent(Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), snapshot));
+        List<String> differences =
+                describe(Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), snapshot));
+        if (!differences.isEmpty()) {
+            throw refusal.ofDifferences(differences);
+        }
         return Optional.empty();
     }
 
@@ -93,7 +89,7 @@ record StalePlanCheck(
      */
     void checkResumedRun() throws ApplyFailure {
         if (planAgain() instanceof PlanResult.Planned replanned) {
-            refuseIfDifferent(Staleness.findGreaterRisks(plan, replanned.plan()));
+            refuseIfChanged(describe(Staleness.findGreaterRisks(plan, replanned.plan())));
         }
     }
 
@@ -109,35 +105,13 @@ record StalePlanCheck(
         return Planner.plan(input, plan.scenario());
     }
 
-    private void refuseIfDifferent(List<Staleness.Difference> differences) throws ApplyFailure {
-        refuseIfChanged(differences.stream().map(Staleness.Difference::text).toList());
+    private static List<String> describe(List<Staleness.Difference> differences) {
+        return differences.stream().map(Staleness.Difference::text).toList();
     }
 
-    private void refuseIfChanged(List<String> changes) throws ApplyFailure {
-        if (changes.isEmpty()) {
-            return;
+    private static void refuseIfChanged(List<String> changes) throws ApplyFailure {
+        if (!changes.isEmpty()) {
+            throw ApplyFailure.stale(Reason.PLAN_STALE, changes);
         }
-        int unlisted = changes.size() - MAX_LISTED_CHANGES;
-        throw ApplyFailure.refused(
-                Reason.PLAN_STALE,
-                "The plan is stale.%s What changed since it was made: %s%s. Make it again%s",
-                describeUnreachableServers(),
-                String.join("; ", changes.stream().limit(MAX_LISTED_CHANGES).toList()),
-                unlisted > 0 ? "; and " + unlisted + " more" : "",
-                source.replanAdvice(source.file()));
-    }
-
-    /** Names the unreachable servers that the plan relies on, which are the most frequent cause of a stale plan. */
-    private String describeUnreachableServers() {
-        List<ServerName> servers = plan.steps().stream()
-                .filter(step -> step.action().is(CHECKS_REACHABILITY))
-                .flatMap(step -> step.after().stream())
-                .flatMap(condition -> condition.reachableServers().stream())
-                .filter(server -> snapshot.server(server).isEmpty())
-                .distinct()
-                .toList();
-        return servers.isEmpty() ? "" : " " + Messages.format("""
-                It relies on %s, but there is no answer from [it: apply again when it answers|them: apply again when
-                they answer].""", servers);
     }
 }

@@ -71,8 +71,7 @@ final class PlanBackups {
                 skip(found.problem());
             } else if (account.isEmpty()) {
                 skip("The backup in " + Messages.quote(found.backup().directory())
-                        + " does not say which account it belongs to; put it into a directory with the name of the"
-                        + " account.");
+                        + " belongs to no known account. Move it into a directory named after its account.");
             } else if (!hasReplica(input, account, found.stream())) {
                 candidates
                         .computeIfAbsent(new StreamId(account, found.stream()), id -> new ArrayList<>())
@@ -90,7 +89,7 @@ final class PlanBackups {
 
     /** Reports a backup that is not used, now and again in the plan. */
     private void skip(String reason) {
-        console.say("  not used: " + reason);
+        console.say("  Skipped backup: " + reason);
         skipped.add(reason);
     }
 
@@ -116,7 +115,7 @@ final class PlanBackups {
                     counts.messages(),
                     counts.lastSequence()));
         } catch (BackupException e) {
-            skip(e.getMessage());
+            skip(Messages.toOneLine(e.getMessage()));
         } catch (IOException e) {
             skip("The backup in " + Messages.quote(found.backup().directory()) + " cannot be read.");
         }

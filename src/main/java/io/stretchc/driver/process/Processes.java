@@ -146,8 +146,8 @@ public final class Processes {
             LOG.debug("Started {} as process {}: {}", server.label(), process.pid(), String.join(" ", command));
             return process;
         } catch (IOException e) {
-            throw LocalServerException.unreachable("Server `" + server.name() + "` cannot be started with "
-                    + server.binary() + ". Check that it exists and is executable.");
+            throw LocalServerException.unreachable("cannot start server `" + server.name() + "`\n\nCheck that "
+                    + server.binary() + " exists and is executable.");
         }
     }
 
@@ -166,8 +166,9 @@ public final class Processes {
         });
         for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
             if (!awaitExit(entry.getKey(), entry.getValue(), EXIT_TIMEOUT)) {
-                throw LocalServerException.unreachable("Process "
-                        + entry.getValue().pid() + " of `" + entry.getKey().name() + "` did not end.");
+                throw LocalServerException.unreachable(
+                        "server `" + entry.getKey().name() + "` (process "
+                                + entry.getValue().pid() + ") did not exit after SIGKILL");
             }
         }
         return List.copyOf(running.keySet());
@@ -204,16 +205,15 @@ public final class Processes {
         for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
             if (!trySignal(entry.getKey(), "ldm", entry.getValue())) {
                 throw LocalServerException.unreachable(
-                        "Server `" + entry.getKey().name()
-                                + "` did not accept the signal for lame duck mode. `lab kill` ends it at once.");
+                        "cannot put server `" + entry.getKey().name()
+                                + "` into lame duck mode\n\nTo stop it immediately, use `stretchc lab kill`.");
             }
         }
         for (Map.Entry<LocalServer, ProcessHandle> entry : running.entrySet()) {
             if (!awaitExit(entry.getKey(), entry.getValue(), timeout)) {
                 throw LocalServerException.unreachable(
-                        "Server `" + entry.getKey().name() + "` is in lame duck mode and has not ended within "
-                                + timeout.toSeconds()
-                                + " s. It ends when its clients are disconnected, usually within two minutes.");
+                        "server `" + entry.getKey().name() + "` is still in lame duck mode after " + timeout.toSeconds()
+                                + " s\n\nIt exits once its clients are disconnected, usually within two minutes.");
             }
         }
         return List.copyOf(running.keySet());
@@ -242,8 +242,7 @@ public final class Processes {
     public static void reload(LocalServer server) throws LocalServerException {
         ProcessHandle process = findRunning(List.of(server)).get(server);
         if (process == null || !trySignal(server, "reload", process)) {
-            throw LocalServerException.unreachable(
-                    "Server `" + server.name() + "` did not accept the signal to reload its configuration.");
+            throw LocalServerException.unreachable("cannot send the reload signal to server `" + server.name() + "`");
         }
     }
 

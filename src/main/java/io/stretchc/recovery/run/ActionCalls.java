@@ -57,8 +57,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
- * Maps each action to the call that carries it out, given the latest snapshot and the nats-server version. The result
- * is empty if the action only waits, or if it cannot be called in this snapshot.
+ * Maps each action to the call that performs it, given the latest snapshot and the nats-server version. The result is
+ * empty if the action only waits, or if it cannot be called in this snapshot.
  *
  * @param declared the streams that the topology declares
  * @param preferredLeaders for each stream, the servers to which the plan moves its leader in the end
@@ -196,7 +196,7 @@ record ActionCalls(
             long accepted = responses.stream()
                     .filter(response -> JetStreamApiError.parse(response).isEmpty())
                     .count();
-            String text = accepted + " of " + responses.size() + " that answered: "
+            String text = accepted + " of " + responses.size() + " responding servers accepted the rescue: "
                     + responses.stream()
                             .map(ActionCalls::describeRescue)
                             .sorted()
@@ -212,7 +212,7 @@ record ActionCalls(
         }
         JsonNode tree = JsonText.parseOrMissing(response);
         if (tree.isMissingNode()) {
-            return "an answer that is not JSON";
+            return "a response that is not JSON";
         }
         return Messages.sanitize(tree.path("server").asText()) + " "
                 + tree.path("prev_quorum").asInt() + "->"

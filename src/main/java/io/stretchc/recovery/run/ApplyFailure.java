@@ -5,13 +5,17 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.FailureReason;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a run of {@code apply}. The message states the cause and the remedy; the factory methods format it with {@link
- * Messages#format}.
+ * Ends a run of {@code apply}. The message has a summary line, then the details and the remedy, separated by empty
+ * lines; the factory methods format it with {@link Messages#format}.
  */
 public final class ApplyFailure extends StretchcException {
+    private static final int MAX_LISTED_ITEMS = 8;
+
     public ApplyFailure(Kind kind, Reason reason, String message) {
         super(kind, reason, message);
     }
@@ -26,6 +30,31 @@ public final class ApplyFailure extends StretchcException {
     @FormatMethod
     public static ApplyFailure stopped(Reason reason, @FormatString String text, @Nullable Object... values) {
         return new ApplyFailure(Kind.STOPPED, reason, Messages.format(text, values));
+    }
+
+    /**
+     * The cluster has changed since the plan was created.
+     *
+     * @param changes one clause for each change
+     */
+    public static ApplyFailure stale(Reason reason, List<String> changes) {
+        return refused(reason, """
+                    the plan is stale: the cluster has changed since it was created
+
+                    This run made no changes. Differences:%s
+
+                    Create a new plan.""", formatList(changes));
+    }
+
+    /** Formats the items of a list in a message, each on a line of its own. A long list is cut off. */
+    public static String formatList(List<String> items) {
+        String listed = items.stream()
+                .limit(MAX_LISTED_ITEMS)
+                .map(item -> "\n  - " + item)
+                .collect(Collectors.joining());
+        return items.size() > MAX_LISTED_ITEMS
+                ? listed + "\n  - and " + (items.size() - MAX_LISTED_ITEMS) + " more"
+                : listed;
     }
 
     /** An input file is invalid. */
@@ -96,7 +125,7 @@ public final class ApplyFailure extends StretchcException {
         PLAN_NO_LONGER_POSSIBLE,
         /** A stream setting has neither the old nor the new value of the plan. */
         STREAM_SETTINGS_CHANGED,
-        /** A removal would give up a stream that the loss report does not list. */
+        /** A removal would abandon a stream that the loss report does not list. */
         UNPLANNED_LOSS,
         /** The check before the run found signs of split-brain. */
         SPLIT_BRAIN,

@@ -196,7 +196,8 @@ final class ApplySession {
                 () -> {
                     try {
                         if (clock().nanos() - decidedNanos > ClusterPoller.SUSPENSION_THRESHOLD.toNanos()) {
-                            return Call.Reply.transientFailure("This run was suspended before the call was made.");
+                            return Call.Reply.transientFailure(
+                                    "The process was suspended before the request was sent.");
                         }
                         return call.making().make();
                     } catch (QueryFault e) {
@@ -210,14 +211,13 @@ final class ApplySession {
     void reportDone(Step step, long millis, Entry.How how) {
         int stepNumber = plan().steps().indexOf(step) + 1;
         String result = switch (how) {
-            case CALLED -> "done";
-            case HELD -> "already holds";
-            case SEEN -> "seen";
+            case CALLED, SEEN -> "ok";
+            case HELD -> "skipped (no change)";
             case DECLINED -> "skipped (declined by the operator)";
-            case DELETED -> "skipped (its stream was deleted)";
+            case DELETED -> "skipped (stream was deleted)";
         };
-        String line = "[" + stepNumber + "/" + plan().steps().size() + "] " + step.id() + ": " + result + ", "
-                + String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+        String line = "[" + stepNumber + "/" + plan().steps().size() + "] " + StepLabels.title(step) + ": " + result
+                + ", " + String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
         bufferedReports.put(stepNumber, line);
         while (doneInOrderCount < plan().steps().size()
                 && progress.isDone(plan().steps().get(doneInOrderCount).id())) {

@@ -5,6 +5,7 @@ import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -107,7 +108,7 @@ final class CallTracker {
 
     /** Records why no call could be made, for the timeout message. */
     void recordObstacle(QueryFault fault) {
-        lastReply = fault.getMessage();
+        lastReply = Messages.toOneLine(fault.getMessage());
     }
 
     /** Journals a call, unless it repeats the previous one, and makes it. */
@@ -173,9 +174,16 @@ final class CallTracker {
         permanentFailures++;
         scheduleNextAttempt(Duration.ZERO);
         if (usesDriver() || permanentFailures >= MAX_PERMANENT_FAILURES) {
-            throw ApplyFailure.stopped(Reason.CALL_FAILED, """
-                    Step `%s` cannot be done: %s Fix the cause, then run apply again: it continues with this
-                    step.""", step.id(), reply.text());
+            throw ApplyFailure.stopped(
+                    Reason.CALL_FAILED,
+                    """
+                    step %s failed
+
+                    %s
+
+                    Fix the cause, then run this command again to retry the step.""",
+                    StepLabels.idAndTitle(step),
+                    reply.text().stripTrailing());
         }
     }
 
@@ -214,7 +222,7 @@ final class CallTracker {
         try {
             return Threads.await(future, QueryFault.class, () -> QueryFault.lost("interrupted"));
         } catch (QueryFault e) {
-            return Call.Reply.transientFailure(e.getMessage());
+            return Call.Reply.transientFailure(Messages.toOneLine(e.getMessage()));
         }
     }
 }

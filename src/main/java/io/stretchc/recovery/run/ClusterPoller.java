@@ -64,7 +64,7 @@ final class ClusterPoller {
             } catch (QueryFault e) {
                 recordActivity();
                 stopUnlessTransient(e);
-                session.listener().say("  " + e.getMessage() + " Trying again.");
+                session.listener().say("  " + Messages.toOneLine(e.getMessage()) + " Retrying.");
                 sleep(RECONNECT_INTERVAL);
             }
         }
@@ -94,7 +94,7 @@ final class ClusterPoller {
             throw new ApplyFailure(
                     ApplyFailure.Kind.STOPPED,
                     Reason.QUERY_FAILED,
-                    fault.getMessage() + " Fix the cause, then run apply again: it continues where it stopped.");
+                    fault.getMessage() + "\n\nThe plan is partly applied. Run this command again to resume.");
         }
     }
 
@@ -104,16 +104,19 @@ final class ClusterPoller {
         try {
             otherRun = session.setup.cluster().otherRun();
         } catch (QueryFault e) {
-            throw ApplyFailure.stopped(
-                    Reason.LOCK_UNKNOWN,
-                    "%s Fix the cause, then run apply again: it resumes where it stopped.",
-                    e.getMessage());
+            throw ApplyFailure.stopped(Reason.LOCK_UNKNOWN, """
+                    %s
+
+                    Apply stopped before its next change. Fix the cause, then run this command again to resume.""", e.getMessage());
         }
         recordActivity();
         if (otherRun.isPresent()) {
             throw ApplyFailure.refused(Reason.LOCK_HELD, """
-                    Another apply is working on this cluster now: %s. This run makes no further changes. When the other
-                    one has finished, run apply again.""", Messages.sanitizeSentence(otherRun.get()));
+                    another apply holds the cluster lock
+
+                    Apply stopped before its next change. Lock holder: %s.
+
+                    Wait until the other apply has finished, then run this command again.""", Messages.sanitizeSentence(otherRun.get()));
         }
     }
 
@@ -123,18 +126,25 @@ final class ClusterPoller {
         if (inactive.compareTo(SUSPENSION_THRESHOLD) < 0) {
             return;
         }
-        String suspended = "This run of apply was suspended for " + inactive.toSeconds() + " s";
+
         Optional<String> otherRun = session.setup.cluster().otherRun();
         if (otherRun.isPresent()) {
             throw ApplyFailure.refused(
-                    Reason.LOCK_LOST_WHILE_SUSPENDED, """
-                    %s, and another one is working on this cluster now: %s. This one does nothing
-                    more.""", suspended, Messages.sanitizeSentence(otherRun.get()));
+                    Reason.LOCK_LOST_WHILE_SUSPENDED,
+                    """
+                    another apply took the cluster lock while this one was suspended for %s s
+
+                    No further changes were made. Lock holder: %s.
+
+                    Wait until the other apply has finished, then run this command again.""",
+                    inactive.toSeconds(),
+                    Messages.sanitizeSentence(otherRun.get()));
         }
         if (inactive.compareTo(MAX_SUSPENSION) > 0) {
             throw ApplyFailure.stopped(Reason.SUSPENDED, """
-                    %s, and the cluster may have changed. Run apply again: it checks everything anew and continues where it
-                    stopped.""", suspended);
+                    apply was suspended for %s s, and the cluster may have changed
+
+                    Run this command again to repeat the checks and resume.""", inactive.toSeconds());
         }
     }
 
@@ -144,7 +154,7 @@ final class ClusterPoller {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ApplyFailure.stopped(
-                    Reason.INTERRUPTED, "Interrupted. Run apply again: it continues where it stopped.");
+                    Reason.INTERRUPTED, "apply was interrupted\n\nRun this command again to resume.");
         }
     }
 }

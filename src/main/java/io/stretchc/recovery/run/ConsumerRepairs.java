@@ -75,8 +75,8 @@ final class ConsumerRepairs {
 
     /** Deletes consumers and creates them again. They lose their positions. */
     Call recreate(StreamId stream, List<ConsumerState> consumers) {
-        String result = "the consumer " + formatNames(consumers)
-                + " is recreated and loses its position: its only replica was on a permanently lost server";
+        String result = "recreated " + formatNames(consumers) + " of " + stream.path()
+                + " without the delivery position: the only consumer replica was on a permanently lost server";
         return new Call(
                 "recreate the consumer " + formatNames(consumers) + " of " + stream.name(),
                 RETRY_INTERVAL,
@@ -141,8 +141,9 @@ final class ConsumerRepairs {
         if (!reply.mayHaveSucceeded() || redacted.isEmpty()) {
             return reply;
         }
-        return Reply.success("the consumer " + Messages.quote(saved.name()) + " was created without "
-                + Messages.quoteAll(redacted) + ": the journal has no values that look like secrets");
+        return Reply.success(Messages.format(
+                "recreated consumer `%s` of `%s` without %s: the journal does not store values that may be secrets",
+                saved.name(), saved.stream().path(), redacted));
     }
 
     private static Optional<ConsumerState> findExisting(SavedConsumer saved, ClusterSnapshot snapshot) {

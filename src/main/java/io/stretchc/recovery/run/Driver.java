@@ -56,7 +56,8 @@ public interface Driver {
         }
         return action.restart()
                 ? restart(new RestartServer(action.server(), Role.SERVER), isReachable)
-                : new Outcome.Acted("The new configuration of " + Messages.quote(action.server()) + " is in place.");
+                : new Outcome.Acted(
+                        "Installed the new configuration of server " + Messages.quote(action.server()) + ".");
     }
 
     /**

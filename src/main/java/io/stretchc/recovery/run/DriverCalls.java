@@ -50,7 +50,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         String name = Messages.quote(action.server());
         if (action.needsEmptyStore() && isReachable(action.server())) {
             // An interrupted run has started the server, and the driver would take its store away.
-            return new Call("start " + name, NO_RETRY, () -> Reply.success(name + " is running already."));
+            return new Call("start " + name, NO_RETRY, () -> Reply.success("Server " + name + " is already running."));
         }
         return driverCall("start " + name, () -> invoke("start", action.server(), () -> driver.start(action)));
     }
@@ -117,10 +117,10 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                     }
                     LOG.debug("Driver: revert {}", server.name());
                     String remedy = driver.revert(server.name())
-                            ? " The former file is in place again."
-                            : " Put the former file back: the server may not start with the new one.";
-                    return Reply.permanentFailure(name + " refuses its new configuration: "
-                            + reply.text().replaceFirst("[.]$", "") + "." + remedy);
+                            ? "The previous configuration file was restored."
+                            : "Restore the previous configuration file: the server may not start with the new one.";
+                    return Reply.permanentFailure("Server " + name + " rejected its new configuration: "
+                            + reply.text().replaceFirst("[.]$", "") + ".\n" + remedy);
                 }));
     }
 
@@ -146,10 +146,9 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         String subject = "$SYS.REQ.SERVER." + server.now().id() + ".RELOAD";
         JetStreamApi.Response response = new JetStreamApi(cluster).request(JetStreamApi.SYSTEM_ACCOUNT, subject, "");
         if (!(response.reply() instanceof ClusterQuery.Reply.Answer)) {
-            return JetStreamApi.toReply(
-                    JetStreamApiError.unavailable("the server does not answer the request to reload"));
+            return JetStreamApi.toReply(JetStreamApiError.unavailable("no response to the reload request"));
         }
-        return response.isSuccess() ? Reply.success(acted.what() + " It is reloaded.") : response.toReply();
+        return response.isSuccess() ? Reply.success(acted.what() + " Reloaded the server.") : response.toReply();
     }
 
     private boolean isReachable(ServerName server) {

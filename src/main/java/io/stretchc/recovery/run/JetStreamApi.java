@@ -35,7 +35,7 @@ record JetStreamApi(Cluster cluster) {
                 return reply.error();
             }
             String description =
-                    isUnanswered() ? "no answer within " + timeout.toSeconds() + " s" : "no server answers such calls";
+                    isUnanswered() ? "no response within " + timeout.toSeconds() + " s" : "no responders available";
             return Optional.of(JetStreamApiError.unavailable(description));
         }
 
@@ -47,7 +47,7 @@ record JetStreamApi(Cluster cluster) {
             return reply.hasError(code);
         }
 
-        /** Returns whether a server may have received the request, and may have carried it out, without responding. */
+        /** Returns whether a server may have received the request, and may have processed it, without responding. */
         boolean isUnanswered() {
             return reply instanceof ClusterQuery.Reply.TimedOut || reply instanceof ClusterQuery.Reply.Lost;
         }
@@ -82,8 +82,7 @@ record JetStreamApi(Cluster cluster) {
             return cluster.system();
         }
         return cluster.account(account)
-                .orElseThrow(
-                        () -> QueryFault.login("There is no login to the account " + Messages.quote(account) + "."));
+                .orElseThrow(() -> QueryFault.login("No credentials for account " + Messages.quote(account) + "."));
     }
 
     static Call.Reply toReply(JetStreamApiError error) {

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 public final class ObservedProgress {
     private static final String DETAIL = "observed in the cluster; the journal of that run is missing";
     private static final String UNCONFIRMED =
-            "the server has restarted, but its configuration cannot be confirmed; it restarts again";
+            "The server has restarted, but its configuration cannot be confirmed. It will be restarted again.";
 
     private final ClusterSnapshot snapshot;
     private final List<ParallelGroup> groups;

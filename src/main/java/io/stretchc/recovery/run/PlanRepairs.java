@@ -87,15 +87,17 @@ final class PlanRepairs {
 
     /** Polls until the removal's postconditions hold again, within the timeout of its step. */
     private void repeatRemoval(Step removal, Peer peer) throws ApplyFailure, RecorderFault {
-        String rejoined = Messages.quote(peer.name() == null ? peer.id() : peer.name())
-                + " was removed by this plan, but is a member of the meta group again.";
+        String server = Messages.quote(peer.name() == null ? peer.id() : peer.name());
         if (!new MetaLeaderElected().holds(poller.latest())
                 && stepsWith(EXPIRES).isEmpty()) {
             throw ApplyFailure.stopped(Reason.REMOVED_SERVER_REJOINED, """
-                    %s Too few members answer to remove it. Make a new plan, as after the loss: it continues from the
-                    present state.""", rejoined);
+                    server %s rejoined the meta group after this plan removed it
+
+                    The meta group has no quorum, so the server cannot be removed again.
+
+                    Create a new plan. It continues from the current state.""", server);
         }
-        session.note(removal, rejoined + " It is removed again.");
+        session.note(removal, "Server " + server + " rejoined the meta group after its removal. Removing it again.");
         var conditions = new StepConditions(session, removal);
         var watchdog = new StepWatchdog(session, removal, conditions, new ReloadVerifier(session, removal.action()));
         var runner = new RepairRunner(session, List.of(new RepeatRemovalRule(removal, conditions)));

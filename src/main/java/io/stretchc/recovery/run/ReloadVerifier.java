@@ -93,19 +93,19 @@ final class ReloadVerifier {
         if (first == null || last == null || Objects.equals(first.loadedAt, last.loadedAt) || !last.isSameAs(first)) {
             return Optional.empty();
         }
-        return Optional.of(Messages.quote(String.valueOf(serverName))
-                + " has read its configuration again, but not the new one."
+        return Optional.of("Server " + Messages.quote(String.valueOf(serverName))
+                + " loaded its old configuration again."
                 + last.difference.map(difference -> " " + difference).orElse("")
-                + " Put the new file where this server reads its own.");
+                + " Deploy the new file to the path from which this server reads its configuration.");
     }
 
     /** Returns the note for a completed reload after which settings still differ, or nothing has changed. */
     Optional<String> describeRemainingDifference() {
         return last == null || action.restartedServer() != null
                 ? Optional.empty()
-                : last.difference.or(() -> describeIneffectiveReload()
-                        .map(w -> Messages.quote(String.valueOf(serverName))
-                                + " has the same configuration as before. Either it was the new one already, or the new file is not"
-                                + " where this server reads its own: `stretchc verify --config FILE` compares it."));
+                : last.difference.or(() -> describeIneffectiveReload().map(unused -> Messages.format("""
+                    The configuration of server `%s` did not change. Either it was already up to date, or the
+                    new file was deployed to the wrong path. To compare it, run `stretchc verify --config
+                    FILE`.""", serverName)));
     }
 }

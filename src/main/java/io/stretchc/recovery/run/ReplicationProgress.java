@@ -64,8 +64,8 @@ final class ReplicationProgress {
                 (peakRemainingBytes - remainingBytes) / Math.max(1e-9, (lastObservationNanos - peakNanos) / 1e9);
         return remainingBytes < 1_000_000 || bytesPerSecond < 1
                 ? Optional.empty()
-                : Optional.of(
-                        remainingBytes / 1_000_000 + " MB to copy at " + Math.round(bytesPerSecond / 100_000) / 10.0
-                                + " MB/s: about " + Math.round(remainingBytes / bytesPerSecond) + " s");
+                : Optional.of(remainingBytes / 1_000_000 + " MB to replicate at "
+                        + Math.round(bytesPerSecond / 100_000) / 10.0 + " MB/s, about "
+                        + Math.round(remainingBytes / bytesPerSecond) + " s left");
     }
 }

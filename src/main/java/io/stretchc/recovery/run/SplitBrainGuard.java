@@ -65,14 +65,20 @@ final class SplitBrainGuard {
                 || (isStandalone && snapshot.cluster().isEmpty());
         if (!isExpectedCluster || census.hasForeignClusters()) {
             throw ApplyFailure.refused(Reason.FOREIGN_CLUSTER, """
-                    The servers that answer do not all belong to the cluster `%s`. Nothing more is done. Check the
-                    connection options with `stretchc status`.""", clusterName);
+                    some of the reachable servers do not belong to cluster `%s`
+
+                    No further changes were made.
+
+                    Check the connection options with `stretchc status`.""", clusterName);
         }
         if (!census.duplicates().isEmpty()) {
             throw ApplyFailure.refused(Reason.DUPLICATE_SERVER_NAME, """
-                    More than one process answers under the name %s. Nothing more is done. Stop the process that should not
-                    run: `stretchc status` says which one, and on which host. If this plan started a stand-in, the
-                    original in the lost site must not run beside it. Then run apply again.""", census.duplicates());
+                    more than one process is running as server %s
+
+                    No further changes were made. A stand-in and its original must never run at the same time.
+
+                    Stop the process that should not run, then run this command again. `stretchc status` shows
+                    which process that is, and its host.""", census.duplicates());
         }
     }
 
@@ -84,12 +90,15 @@ final class SplitBrainGuard {
         if (returned.isEmpty()) {
             return;
         }
-        String cause = Messages.format("%s of the site %s, which was called lost,", returned, lostSites)
-                + (returned.size() == 1 ? " answers." : " answer.");
+        String cause = Messages.format("site %s was declared lost, but %s [is|are] up", lostSites, returned);
         if (!progress.hasAnyCall()) {
             throw ApplyFailure.refused(Reason.LOST_SERVER_RESPONDS, """
-                    %s Nothing was done. If the site is back, nothing needs to be forced: see `stretchc status`. If it is to
-                    be given up, stop its servers first.""", cause);
+                    %s
+
+                    Failing over from a running site causes split-brain. No changes were made.
+
+                    To fail over, fence the servers of the site, then run this command again. If the site has
+                    recovered, no failover is needed.""", cause);
         }
         List<ServerName> rejoined = removalSteps.entrySet().stream()
                 .filter(r ->
@@ -98,11 +107,17 @@ final class SplitBrainGuard {
                 .toList();
         String rejoinNote = rejoined.isEmpty()
                 ? ""
-                : " " + Messages.format("After its removal, %s became a member of the meta group again.", rejoined);
+                : " "
+                        + Messages.format(
+                                "%s rejoined the meta group, and will be removed again when apply resumes.", rejoined);
         throw ApplyFailure.refused(Reason.LOST_SERVER_RETURNED, """
-                %s%s Nothing more is done. If the site is to stay out, stop these servers and run apply again: it removes them
-                again where needed, and continues where it stopped. If the site is back for good, `stretchc status` shows
-                what comes next.""", cause, rejoinNote);
+                    %s
+
+                    The failover has already started, so there is a risk of split-brain. No further changes were
+                    made.%s
+
+                    To finish the failover, fence these servers, then run this command again. To keep the site
+                    instead, follow `stretchc status`.""", cause, rejoinNote);
     }
 
     /** A stand-in that the plan starts has the name of a lost server. */

@@ -78,16 +78,13 @@ public final class Staleness {
     public static List<Difference> findDifferences(Plan approved, Plan current, ClusterSnapshot snapshot) {
         var differences = new ArrayList<Difference>();
         if (!approved.topology().hash().equals(current.topology().hash())) {
-            differences.add(new Difference(
-                    Kind.TOPOLOGY,
-                    current.topology().file(),
-                    "the topology is not the one that the plan was made from"));
+            differences.add(new Difference(Kind.TOPOLOGY, current.topology().file(), "the topology has changed"));
         }
         if (!approved.version().equals(current.version())) {
             differences.add(new Difference(
                     Kind.VERSION,
                     current.version().toString(),
-                    "the oldest nats-server that answers is now " + current.version() + " instead of "
+                    "the oldest running nats-server version is now " + current.version() + " instead of "
                             + approved.version()));
         }
         if (current.strategy().technique() != null
@@ -95,7 +92,7 @@ public final class Staleness {
             differences.add(new Difference(
                     Kind.TECHNIQUE,
                     String.valueOf(current.strategy().technique()),
-                    "the quorum would be restored in another way: "
+                    "the quorum would now be restored with another technique: "
                             + current.strategy().reason()));
         }
         compareLosses(approved, current, snapshot, differences);
@@ -124,15 +121,13 @@ public final class Staleness {
             LossEntry old = before.get(stream);
             if (old == null) {
                 differences.add(new Difference(
-                        Kind.NEW_LOSS,
-                        stream,
-                        "the stream " + Messages.quote(stream) + " is affected by the loss now"));
+                        Kind.NEW_LOSS, stream, "stream " + Messages.quote(stream) + " is now affected by the failure"));
             } else if (old.impact() != entry.impact()
                     || !new TreeSet<>(old.survivors()).equals(new TreeSet<>(entry.survivors()))) {
                 differences.add(new Difference(
                         Kind.OTHER_SURVIVORS,
                         stream,
-                        "the stream " + Messages.quote(stream) + " has its copies now on "
+                        "the surviving replicas of stream " + Messages.quote(stream) + " are now on "
                                 + Messages.quoteAll(entry.survivors()) + " instead of "
                                 + Messages.quoteAll(old.survivors())));
             }
@@ -143,7 +138,7 @@ public final class Staleness {
                 .filter(s -> !Objects.requireNonNull(before.get(s)).survivors().isEmpty()
                         && !wasMovedManually(approved, s, snapshot))
                 .forEach(s -> differences.add(new Difference(
-                        Kind.LOSS_GONE, s, "the stream " + Messages.quote(s) + " is no longer affected by the loss")));
+                        Kind.LOSS_GONE, s, "stream " + Messages.quote(s) + " is no longer affected by the failure")));
     }
 
     /** Returns whether the operator has manually done all steps that change a stream. */
@@ -181,10 +176,11 @@ public final class Staleness {
             if (RecordedValues.isEdit(step)) {
                 compareEdits(old, step, differences);
             } else if (old == null) {
-                differences.add(new Difference(Kind.NEW_STEP, id, "there is a new step, " + Messages.quote(id)));
+                differences.add(
+                        new Difference(Kind.NEW_STEP, id, "a new step is needed: " + StepLabels.idAndTitle(step)));
             } else if (!old.action().equals(step.action())) {
-                differences.add(new Difference(
-                        Kind.OTHER_ACTION, id, "the step " + Messages.quote(id) + " does something else"));
+                differences.add(
+                        new Difference(Kind.OTHER_ACTION, id, "step " + StepLabels.idAndTitle(old) + " has changed"));
             } else if (old.risk() != step.risk()) {
                 differences.add(riskChange(old, step));
             }
@@ -193,14 +189,14 @@ public final class Staleness {
                 .filter(id -> !after.containsKey(id))
                 .filter(id -> !isAlreadyDone(before.get(id), snapshot))
                 .forEach(id -> differences.add(
-                        new Difference(Kind.STEP_GONE, id, "the step " + Messages.quote(id) + " is gone")));
+                        new Difference(Kind.STEP_GONE, id, "step " + Messages.quote(id) + " is no longer needed")));
         if (differences.isEmpty()) {
             var order = before.keySet().stream().filter(after::containsKey).iterator();
             after.keySet().stream()
                     .filter(id -> !id.equals(order.next()))
                     .findFirst()
                     .ifPresent(id -> differences.add(new Difference(
-                            Kind.STEP_ORDER, id, "the step " + Messages.quote(id) + " now comes before others")));
+                            Kind.STEP_ORDER, id, "step " + Messages.quote(id) + " must now run earlier")));
         }
     }
 
@@ -216,7 +212,7 @@ public final class Staleness {
             differences.add(new Difference(
                     Kind.STREAM_SETTINGS,
                     stream,
-                    "in the stream " + Messages.quote(stream) + ", " + String.join(", ", unplanned)
+                    "in stream " + Messages.quote(stream) + ", " + String.join(", ", unplanned)
                             + ", which the plan does not expect"));
         } else if (approved != null && current.risk().compareTo(approved.risk()) > 0) {
             differences.add(riskChange(approved, current));
@@ -227,7 +223,7 @@ public final class Staleness {
         return new Difference(
                 Kind.RISK,
                 current.id().text(),
-                "the step " + Messages.quote(current.id()) + " is now " + riskName(current) + " instead of "
+                "step " + StepLabels.idAndTitle(current) + " is now " + riskName(current) + " instead of "
                         + riskName(approved));
     }
 

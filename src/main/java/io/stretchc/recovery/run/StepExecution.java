@@ -39,7 +39,7 @@ final class StepExecution {
     private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
     /**
-     * How long an account may fail to list its streams, as it does right after an election, before the step goes on.
+     * How long an account may fail to list its streams, as it does right after an election, before the step continues.
      */
     private static final Duration STREAM_LISTING_TIMEOUT = Duration.ofSeconds(10);
 
@@ -230,11 +230,11 @@ final class StepExecution {
         String servers = Messages.quoteAll(step.action().serversToCopy());
         Consent.Copies agreed = session.setup.consent().copies();
         if (agreed == Consent.Copies.DECLINED) {
-            session.note(step, "the operator goes on without copies of " + servers);
+            session.note(step, "Continuing without a store backup of " + servers + ".");
             finish(How.DECLINED);
         } else if (agreed == Consent.Copies.MADE_BY_OPERATOR
                 || !session.setup.driver().copies()) {
-            session.note(step, "the operator has copied the stores of " + servers);
+            session.note(step, "The operator confirmed the store backup of " + servers + ".");
             finish(How.SEEN);
         } else {
             acceptSuccessfulReply();
@@ -304,10 +304,7 @@ final class StepExecution {
                 return false;
             }
             for (String account : unlistedAccounts) {
-                session.note(
-                        step,
-                        "streams without a copy on any server that answers could not be listed in an account: "
-                                + account);
+                session.note(step, "Warning: streams that lost all replicas could not be listed in " + account);
             }
             return true;
         } catch (QueryFault e) {
@@ -340,8 +337,11 @@ final class StepExecution {
         } else if (watchdog.hasTimedOut() && consumerCreationCalls.hasCalled() && !consumerCreationCalls.isInFlight()) {
             throw ApplyFailure.stopped(
                     Reason.CONSUMERS_NOT_RESTORED, """
-                    Step `%s` has restored the stream, but not all of its consumers: %s Fix the cause, then run apply
-                    again.""", step.id(), consumerCreationCalls.lastReply());
+                    step %s restored the stream, but not all of its consumers
+
+                    Last response: %s
+
+                    Fix the cause, then run this command again to create the missing consumers.""", StepLabels.idAndTitle(step), consumerCreationCalls.lastReply());
         } else if (consumerCreationCalls.isDue()) {
             consumerCreationCalls.start(findConsumerCreation().orElseThrow());
         }

@@ -101,12 +101,11 @@ final class StepWatchdog {
     /** Describes how long the wait may still take. */
     String describeTimeLeft(CallStatus calls) {
         if (isCopyingStores(calls)) {
-            return "copying";
+            return "no timeout while stores are copied";
         }
         return replication
                 .describeRemaining()
-                .orElseGet(
-                        () -> timeLeft().toSeconds() + " s left of " + timeout().toSeconds() + " s");
+                .orElseGet(() -> "timeout in " + timeLeft().toSeconds() + " s");
     }
 
     /** The timeout restarts whenever an awaited replica makes progress, so a stream of any size can finish. */
@@ -135,9 +134,12 @@ final class StepWatchdog {
         List<ServerName> removed = session.findServersRemovedByOthers(snapshot);
         if (!removed.isEmpty()) {
             throw ApplyFailure.stopped(Reason.REQUIRED_SERVER_REMOVED, """
-                    Step `%s` waits in vain. The plan relies on %s, but there is no answer from [it, and it is|them,
-                    and they are] no longer in the meta group: somebody else removed or replaced [it|them]. Make a new
-                    plan: it continues from the present state.""", step.id(), removed);
+                    step %s cannot complete
+
+                    The plan needs %s, but [that server is|those servers are] unreachable and no longer in the
+                    meta group. [It was|They were] removed or replaced outside this plan.
+
+                    Create a new plan. It continues from the current state.""", StepLabels.idAndTitle(step), removed);
         }
     }
 
@@ -147,10 +149,11 @@ final class StepWatchdog {
                 .or(() -> findIneffectiveReload(snapshot)
                         .map(text -> new DeadEnd(
                                 Reason.RELOAD_INEFFECTIVE,
-                                text + " Then run apply again: it continues with this step.")));
+                                text + "\n\nThen run this command again to retry the step.")));
         if (symptoms.hasLasted(Symptom.DEAD_END, deadEnd.isPresent(), DEAD_END_GRACE_PERIOD)) {
             DeadEnd found = deadEnd.orElseThrow();
-            throw ApplyFailure.stopped(found.reason(), "Step `%s` cannot be completed. %s", step.id(), found.text());
+            throw ApplyFailure.stopped(
+                    found.reason(), "step %s cannot complete\n\n%s", StepLabels.idAndTitle(step), found.text());
         }
     }
 
@@ -162,9 +165,12 @@ final class StepWatchdog {
         }
         return stream.in(snapshot)
                 .flatMap(StreamState::findReplicaAheadOfLeader)
-                .map(replica -> "The leader of " + stream + " lacks messages that " + Messages.quote(replica.server())
-                        + " has, and never takes them from it. First make that copy lead again: `stretchc plan"
-                        + " refill`. Then run apply again: it continues with this step.")
+                .map(replica -> Messages.format("""
+                    Messages are at risk: the leader of stream `%s` lacks messages that the replica on server `%s`
+                    has. A leader never fetches messages from a follower.
+
+                    Create and apply the plan that repairs the stream. Then run this command again to
+                    resume.""", stream.path(), replica.server()))
                 .map(text -> new DeadEnd(Reason.LEADER_BEHIND_REPLICA, text));
     }
 
@@ -173,9 +179,11 @@ final class StepWatchdog {
         return conditions.unmetPreconditions(snapshot).stream()
                 .filter(condition -> condition.isUnsatisfiable(snapshot))
                 .findFirst()
-                .map(condition -> "It needs this: " + condition.describe()
-                        + ". That server has lost messages since the plan was made, and the stream has no leader to"
-                        + " send them again. Make a new plan. It uses the copies that are left.")
+                .map(condition -> Messages.format("""
+                    A replica has lost messages since the plan was created, and its stream has no leader to
+                    replicate them again. Unmet precondition: %s.
+
+                    Create a new plan. It uses the remaining replicas.""", condition.describe()))
                 .map(text -> new DeadEnd(Reason.REQUIRED_REPLICA_LOST, text));
     }
 
@@ -195,10 +203,18 @@ final class StepWatchdog {
                 .distinct()
                 .toList();
         if (symptoms.hasLasted(Symptom.UNREACHABLE_SERVER, !unreachable.isEmpty(), UNREACHABLE_SERVER_TIMEOUT)) {
-            throw ApplyFailure.stopped(Reason.REQUIRED_SERVER_UNREACHABLE, """
-                    Step `%s` waits for %s, which ran when the step began and [does|do] not answer any more. When [it
-                    runs|they run] again, run apply again: it continues with this step. Otherwise, `stretchc status`
-                    says what to do.""", step.id(), unreachable);
+            throw ApplyFailure.stopped(
+                    Reason.REQUIRED_SERVER_UNREACHABLE,
+                    """
+                    %s became unreachable while the plan was being applied
+
+                    Step %s cannot continue.
+
+                    Start %s, then run this command again to resume. If that is not possible, `stretchc status`
+                    shows the next step.""",
+                    StepLabels.servers(unreachable),
+                    StepLabels.idAndTitle(step),
+                    unreachable);
         }
     }
 }

@@ -17,7 +17,6 @@ import java.util.List;
  * its target is no conflict.
  */
 public final class StreamSettingConflicts {
-    private static final int MAX_LISTED_CONFLICTS = 8;
 
     private StreamSettingConflicts() {}
 
@@ -25,15 +24,7 @@ public final class StreamSettingConflicts {
     public static void check(Plan plan, Progress progress, ClusterSnapshot snapshot) throws ApplyFailure {
         List<String> conflicts = findConflicts(plan, progress, snapshot);
         if (!conflicts.isEmpty()) {
-            throw ApplyFailure.refused(
-                    Reason.STREAM_SETTINGS_CHANGED,
-                    """
-                    The plan is stale, and this run changed nothing. Stream settings were changed after the plan was made: %s.
-                    Create a new plan with `stretchc plan`.""",
-                    String.join("; ", conflicts.subList(0, Math.min(MAX_LISTED_CONFLICTS, conflicts.size())))
-                            + (conflicts.size() > MAX_LISTED_CONFLICTS
-                                    ? "; and " + (conflicts.size() - MAX_LISTED_CONFLICTS) + " more"
-                                    : ""));
+            throw ApplyFailure.stale(Reason.STREAM_SETTINGS_CHANGED, conflicts);
         }
     }
 

@@ -57,14 +57,18 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
         return updateCall(action.stream(), String.join(" ", action.settings()), config -> {
             List<String> conflicts = action.describeConflicts(config);
             if (!conflicts.isEmpty()) {
-                return Reply.refused("The plan is stale, and the stream was not updated: "
-                        + String.join("; ", conflicts) + ". Create a new plan with `stretchc plan`.");
+                return Reply.refused(Messages.format("""
+                    the plan is stale: stream `%s` has changed since it was created
+
+                    The stream was not updated. Differences:%s
+
+                    Create a new plan.""", action.stream().path(), ApplyFailure.formatList(conflicts)));
             }
             List<StreamSettingChange> pending = changesOf(action, declared, config).stream()
                     .filter(change -> !change.isAppliedIn(config))
                     .toList();
             return pending.isEmpty()
-                    ? Reply.success("the stream has these values already")
+                    ? Reply.success("the stream already has these values")
                     : verifyUpdate(send(action.stream(), StreamEdit.apply(config, pending)), pending);
         });
     }
@@ -94,8 +98,8 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
                 .toList();
         return unchanged.isEmpty()
                 ? Reply.success("success")
-                : Reply.permanentFailure("The server answered without an error, but did not change "
-                        + Messages.quoteAll(unchanged) + ".");
+                : Reply.permanentFailure(
+                        "The server accepted the update, but did not change " + Messages.quoteAll(unchanged) + ".");
     }
 
     private Optional<Call> updateCall(StreamId id, String description, Update update) {
@@ -125,7 +129,7 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
         if (!new StreamCurrent(id, members, 0).holds(snapshot, stream)) {
             return update.apply(stream.config().json());
         }
-        String cause = info.error().map(JetStreamApi::describe).orElse("the answer has none");
+        String cause = info.error().map(JetStreamApi::describe).orElse("it is missing from the response");
         return Reply.transientFailure("the current configuration could not be read: " + cause);
     }
 

@@ -55,10 +55,13 @@ final class UnplannedLosses {
         checked = unheld.unseen().isEmpty();
         if (!unreported.isEmpty()) {
             throw ApplyFailure.refused(Reason.UNPLANNED_LOSS, """
-                    %s [stream has|streams have] no copy, or too few, on the servers that answer, and [is|are] not in the loss
-                    report of this plan, since no leader listed [it|them] when the plan was made: %s. No server is removed, since
-                    that would give [it|them] up. Make a new plan: its loss report has [it|them], with a backup where there is
-                    one, and it continues from here.""", unreported.size(), unreported);
+                    found %s [stream|streams] with data at risk that the plan does not list
+
+                    Too few replicas survive of %s. [This stream|These streams] could not be listed when the plan
+                    was created. No server was removed, because that would discard [it|them].
+
+                    Create a new plan. It lists this data at risk, restores backups where it finds them, and
+                    continues from the current state.""", unreported.size(), unreported);
         }
         return unheld.unseen();
     }
@@ -106,7 +109,8 @@ final class UnplannedLosses {
                 .map(s -> s.account() + "/" + s.name())
                 .toList();
         return recreated.isEmpty() ? List.of() : List.of(Messages.format("""
-                %s had no copy left. [It exists|They exist] again and [accepts|accept] writes, but all old messages are gone, unless you
-                restored them. `stretchc restore-stream` brings them back from a backup""", recreated));
+                    Warning: %s lost all replicas. [It exists|They exist] again and [accepts|accept] writes, but
+                    the old messages are gone unless you restored them. To restore a backup, run
+                    `stretchc restore-stream`.""", recreated));
     }
 }

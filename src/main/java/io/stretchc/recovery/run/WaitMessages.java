@@ -11,6 +11,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -24,7 +25,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
     String describeWait(ClusterSnapshot snapshot, CallStatus calls, Duration elapsed) {
         List<ServerName> unreachable = findUnreachableRequiredServers(snapshot);
         String partitionHint = unreachable.size() > 1
-                ? "; no answer from " + Messages.quoteAll(unreachable) + ", which may be cut off"
+                ? "; " + StepLabels.servers(unreachable) + " are unreachable, and may be partitioned"
                 : "";
         return describe(conditions.awaited(snapshot, calls), snapshot)
                 + removedNameHint(snapshot, elapsed)
@@ -32,25 +33,36 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
     }
 
     static String describeViolations(List<String> violations) {
-        return "for what must hold at the end and does not yet: "
+        return "health checks still fail: "
                 + violations.stream().limit(MAX_LISTED).collect(Collectors.joining("; "));
     }
 
     String describeTimeout(ClusterSnapshot snapshot, CallStatus calls, Duration elapsed) {
         List<Condition> preconditions = conditions.unmetPreconditions(snapshot);
-        String cause = !calls.hasCalled() && !preconditions.isEmpty()
-                ? "before this step, it must hold that " + describe(preconditions, snapshot)
-                : "it was not observed that " + describe(conditions.unmetPostconditions(snapshot), snapshot);
-        String lastReply = calls.lastReply().isEmpty()
-                ? ""
-                : " The last answer was: " + calls.lastReply().replaceAll("[.]$", "") + ".";
-        return "Step " + Messages.quote(step.id()) + " was not done within " + elapsed.toSeconds() + " s: " + cause
-                + "."
-                + unreachableServersHint(snapshot)
-                + step.action().hint()
-                + lastReply
-                + " Check the cluster with `stretchc status`, then run apply again: it continues with this step. If it"
-                + " stops here again, make a new plan, which fits the present state.";
+        var details = new ArrayList<String>();
+        List<ServerName> unreachable = findUnreachableRequiredServers(snapshot);
+        if (!unreachable.isEmpty()) {
+            details.add(Messages.format(
+                    "The plan needs %s, but [that server is|those servers are] unreachable.", unreachable));
+        }
+        details.add(
+                !calls.hasCalled() && !preconditions.isEmpty()
+                        ? "Unmet precondition: " + describe(preconditions, snapshot) + "."
+                        : "Expected, but not observed: " + describe(conditions.unmetPostconditions(snapshot), snapshot)
+                                + ".");
+        if (!calls.lastReply().isEmpty()) {
+            details.add("Last response: " + calls.lastReply());
+        }
+        if (!step.action().hint().isEmpty()) {
+            details.add(step.action().hint().strip());
+        }
+        return Messages.format("""
+                    step %s timed out after %s s
+
+                    %s
+
+                    Find the cause with `stretchc status`, then run this command again to retry the step. If it
+                    times out again, create a new plan.""", StepLabels.idAndTitle(step), elapsed.toSeconds(), String.join("\n", details));
     }
 
     /** Explains why a started server may not have joined yet. Any removal of its name happened before this step. */
@@ -65,17 +77,8 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
         if (!mayBeBlocked) {
             return "";
         }
-        return "; if it was removed before, nats-server refuses its name for five minutes, until "
+        return "; if the server was removed earlier, nats-server rejects its name for five minutes, until "
                 + session.clock().now().plus(remaining).truncatedTo(ChronoUnit.SECONDS) + " at the latest";
-    }
-
-    private String unreachableServersHint(ClusterSnapshot snapshot) {
-        List<ServerName> unreachable = findUnreachableRequiredServers(snapshot);
-        if (unreachable.isEmpty()) {
-            return "";
-        }
-        return " The plan relies on " + Messages.quoteAll(unreachable) + ", but there is no answer from "
-                + (unreachable.size() == 1 ? "it." : "them.");
     }
 
     /** These servers are the most likely cause of any wait. The preflight check names them in its own conditions. */
@@ -90,7 +93,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
 
     private static String describe(List<Condition> unmet, ClusterSnapshot snapshot) {
         if (unmet.isEmpty()) {
-            return "an answer to its request";
+            return "a response to the request";
         }
         return unmet.stream()
                 .limit(MAX_LISTED)

@@ -9,6 +9,7 @@ import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.ManualDriver;
+import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -23,10 +24,12 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.render.PlanSummary;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,8 @@ class ApprovalTest {
     private static final String ID = "sha256:" + "a".repeat(64);
 
     private final Progress progress = new Progress();
+    private final StringWriter shown = new StringWriter();
+    private @Nullable String approvedId = ID;
     private Plan plan = LostSite.recover("2.10.27");
     private Console console = console(Terminal.NONE, "");
     private boolean copiesMade;
@@ -71,6 +76,35 @@ class ApprovalTest {
 
         typeAtTerminal("us\n\ncopied\n");
         assertRefused(this::consent, Reason.ATTESTATION_WITHOUT_REASON);
+    }
+
+    @Test
+    void thePromptShowsTheSummaryTheDataAtRiskAndTheTitlesOfIrreversibleSteps() throws ApplyFailure {
+        approvedId = null;
+        typeAtTerminal("yes\nus\nthe building has no power\ncopied\n");
+
+        assertThat(consent().how()).isEqualTo("terminal");
+
+        Step irreversible = plan.irreversible().get(0);
+        assertThat(shown.toString())
+                .containsIgnoringWhitespaces(
+                        PlanSummary.headline(plan), irreversible.action().title(), "APP/foo")
+                .doesNotContain(irreversible.id().text());
+        new GoldenFile(Path.of("src/test/golden/executor/approval-prompt.txt"))
+                .assertMatches(shown.toString().stripTrailing() + "\n");
+    }
+
+    @Test
+    void onlyYesOrThePlanIdApprovesAtATerminal() throws ApplyFailure {
+        approvedId = null;
+        typeAtTerminal("y\n");
+        assertRefused(this::consent, Reason.WRONG_ANSWER);
+
+        typeAtTerminal("b".repeat(12) + "\n");
+        assertRefused(this::consent, Reason.WRONG_ANSWER);
+
+        typeAtTerminal("a".repeat(12) + "\nus\nfire\ncopied\n");
+        assertThat(consent().how()).isEqualTo("terminal");
     }
 
     @Test
@@ -143,7 +177,7 @@ class ApprovalTest {
         return new ApplyOptions(
                 "plan.yaml",
                 null,
-                ID,
+                approvedId,
                 false,
                 List.of(),
                 null,
@@ -160,14 +194,15 @@ class ApprovalTest {
                 "out",
                 1,
                 1,
+                false,
                 Connection.NONE);
     }
 
-    private static Console console(Terminal terminal, String input) {
-        var nowhere = new PrintWriter(Writer.nullWriter());
+    private Console console(Terminal terminal, String input) {
+        var screen = new PrintWriter(shown);
         return new Console(
-                nowhere,
-                nowhere,
+                screen,
+                screen,
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 Map.of(),
                 terminal,

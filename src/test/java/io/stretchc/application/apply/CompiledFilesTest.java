@@ -9,8 +9,10 @@ import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.Main;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.run.SimulatedCluster;
@@ -18,6 +20,7 @@ import io.stretchc.recovery.simulate.BarePlans;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -119,6 +122,21 @@ class CompiledFilesTest {
                         assertThat(renderer.render(step)).contains(work + "/").doesNotContainPattern("\\bOUT\\b"));
     }
 
+    /** Plans that earlier versions saved contain these words. */
+    @Test
+    void theInstructionsOfASavedPlanAreStillCompleted() {
+        var renderer = new ManualStepRenderer(
+                console(), options(), Topologies.resolve(Topologies.STRETCH).backbone());
+        Step start = manualStep(
+                new StartServer(new ServerName("emea_4"), Role.ARBITER, new SiteName("emea"), /* blank= */ true),
+                "in emea, as emea_4: start `nats-server -c OUT/STRETCH/arbiters/emea_4.conf`, where OUT is the output"
+                        + " directory of `stretchc compile` or `stretchc arbiter`; its store is ./data/emea_4");
+
+        assertThat(renderer.render(start))
+                .isEqualTo("in emea, as emea_4: start `nats-server -c " + work
+                        + "/STRETCH/arbiters/emea_4.conf`; its store is ./data/emea_4");
+    }
+
     private Optional<Path> outdated() {
         return CompiledFiles.findOutdated(
                 console(), work.toString(), topology.toString(), Set.of(new ServerName("us_1")));
@@ -145,6 +163,7 @@ class CompiledFilesTest {
                 work.toString(),
                 1,
                 1,
+                false,
                 Connection.NONE);
     }
 

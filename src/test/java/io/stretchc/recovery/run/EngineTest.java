@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -401,8 +402,26 @@ class EngineTest {
         assertThat(run.doneSteps()).isNotEqualTo(plan);
         assertThat(run.printedLines.stream()
                         .filter(line -> line.startsWith("["))
-                        .map(line -> line.replaceAll("^\\S+ |:.*", "")))
-                .isEqualTo(plan);
+                        .map(line -> Integer.valueOf(line.substring(1, line.indexOf('/')))))
+                .isEqualTo(IntStream.rangeClosed(1, plan.size()).boxed().toList());
+    }
+
+    @Test
+    void aProgressLineHasTheTitleAndTheResultOfItsStep() throws Exception {
+        var run = SimulatedRun.of("recover", "2.10.27");
+        run.copies = Consent.Copies.DECLINED;
+
+        run.runToEnd();
+
+        List<String> lines =
+                run.printedLines.stream().filter(line -> line.startsWith("[")).toList();
+        assertThat(lines)
+                .zipSatisfy(
+                        run.scenario().plan().steps(),
+                        (line, step) -> assertThat(line)
+                                .contains(step.action().title()
+                                        + (step.action().serversToCopy().isEmpty() ? ": " : ": skipped")));
+        assertThat(lines.get(0)).contains(": ok");
     }
 
     private static SimulatedRun withTenStreamsToMove(int moves) {
@@ -563,8 +582,7 @@ class EngineTest {
         run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, EngineTest::ledByAnEmptyReplica);
         long startNanos = run.cluster().nanos();
 
-        assertStopped(run::runToEnd, Reason.LEADER_BEHIND_REPLICA)
-                .hasMessageContainingAll("emea_1", "stretchc plan refill");
+        assertStopped(run::runToEnd, Reason.LEADER_BEHIND_REPLICA).hasMessageContainingAll("`emea_1`", "`APP/foo`");
         assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(40));
     }
 
@@ -648,7 +666,7 @@ class EngineTest {
         run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, EngineTest::withEmptyReplicas);
         long startNanos = run.cluster().nanos();
 
-        assertStopped(run::runToEnd, Reason.REQUIRED_REPLICA_LOST).hasMessageContaining("`foo`");
+        assertStopped(run::runToEnd, Reason.REQUIRED_REPLICA_LOST).hasMessageContaining("foo`");
         assertThat(Duration.ofNanos(run.cluster().nanos() - startNanos)).isLessThan(Duration.ofSeconds(40));
     }
 

@@ -1,0 +1,84 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.recovery.plan.Scenario;
+import java.util.List;
+
+/**
+ * The arguments of {@code stretchc plan} that request a scenario again. They name its subcommand only if plain
+ * {@code plan} has no option for a choice that the operator made.
+ */
+final class ScenarioArguments implements Scenario.Visitor<List<String>> {
+    @Override
+    public List<String> recover(Scenario.Recover scenario) {
+        return List.of("--lost", scenario.site().text());
+    }
+
+    @Override
+    public List<String> bridge(Scenario.Bridge scenario) {
+        return List.of("--unavailable", scenario.site().text());
+    }
+
+    @Override
+    public List<String> bringBack(Scenario.Return scenario) {
+        return List.of("--unavailable", scenario.site().text());
+    }
+
+    @Override
+    public List<String> restore(Scenario.Restore scenario) {
+        return plainUnlessItHasOptions(scenario);
+    }
+
+    /** Plain {@code plan} prefers to bring removed servers back under new names. */
+    @Override
+    public List<String> readmit(Scenario.Readmit scenario) {
+        return scenario.words();
+    }
+
+    @Override
+    public List<String> replace(Scenario.Replace scenario) {
+        return scenario.by() == null ? List.of("--lost", scenario.server().text()) : scenario.words();
+    }
+
+    /** Only the subcommand passes the servers of {@code --from} to this scenario. */
+    @Override
+    public List<String> purge(Scenario.Purge scenario) {
+        return scenario.former().isEmpty() ? List.of() : scenario.words();
+    }
+
+    @Override
+    public List<String> fallback(Scenario.Fallback scenario) {
+        return plainUnlessItHasOptions(scenario);
+    }
+
+    @Override
+    public List<String> home(Scenario.Home scenario) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> refill(Scenario.Refill scenario) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> upgrade(Scenario.Upgrade scenario) {
+        return scenario.direct()
+                ? scenario.words()
+                : List.of("--upgrade-to", scenario.to().toString());
+    }
+
+    @Override
+    public List<String> converge(Scenario.Converge scenario) {
+        return scenario.options();
+    }
+
+    @Override
+    public List<String> evacuate(Scenario.Evacuate scenario) {
+        return List.of("--drain", FailureScope.encode(scenario.servers()).text());
+    }
+
+    private static List<String> plainUnlessItHasOptions(Scenario scenario) {
+        return scenario.options().isEmpty() ? List.of() : scenario.words();
+    }
+}
