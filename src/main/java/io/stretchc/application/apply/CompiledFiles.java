@@ -56,6 +56,9 @@ final class CompiledFiles {
     /** Plans write temporary tags into the compiled files, so other tags do not make a file outdated. */
     private static boolean differsOnlyInTags(FileChange change) {
         Optional<String> before = TagsLine.withTags(change.before(), List.of());
-        return before.isPresent() && before.equals(TagsLine.withTags(change.after(), List.of()));
+        Optional<String> after = TagsLine.withTags(change.after(), List.of());
+        return before.isPresent()
+                && after.isPresent()
+                && !new FileChange(change.path(), change.kind(), before.get(), after.get()).affectsSettings();
     }
 }

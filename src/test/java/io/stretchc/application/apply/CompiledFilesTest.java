@@ -67,6 +67,14 @@ class CompiledFilesTest {
     }
 
     @Test
+    void aFileWithTemporaryTagsAndTheCommentsOfAnotherVersionStaysCurrent() throws IOException {
+        editFile("STRETCH/servers/us_1.conf", "server_tags: \\[.*]", "server_tags: [\"!jetstream\"]");
+        editFile("STRETCH/servers/us_1.conf", "^#.*", "# Made by stretchc in other words.");
+
+        assertThat(outdated()).isEmpty();
+    }
+
+    @Test
     void anUncompiledSettingMakesTheServerFileOutdated() throws IOException {
         editFile("stretch.yaml", "(?m)^defaults:", "defaults:\n  limits: { max_payload: 2MB }");
         assertThat(outdated()).hasValue(work.resolve("STRETCH/servers/us_1.conf"));
