@@ -45,6 +45,7 @@ import org.slf4j.LoggerFactory;
  *         <li>Start waiting chains, within the limits on concurrent moves.
  *         <li>Advance the current step of each running chain ({@link StepExecution}). The step finishes, starts a
  *             repair ({@link RepairRule}), makes its call, waits, or stops the run.
+ *         <li>In a failover, announce once that writes are accepted again ({@link WriteAvailability}).
  *         <li>Sleep until a call returns or the poll interval ends.
  *       </ol>
  *   <li><b>Finish.</b> Write {@link Entry.Finished} with the invariants that are still violated.
@@ -81,6 +82,7 @@ public final class Engine {
 
     private final PlanRepairs planRepairs;
     private Duration pollingOverhead = Duration.ZERO;
+    private @Nullable WriteAvailability writeAvailability;
 
     /**
      * The plan, the collaborators and the limits of a run.
@@ -230,6 +232,7 @@ public final class Engine {
             splitBrainGuard.check(snapshot, session.progress);
             planRepairs.repeatLapsedSteps(snapshot);
             List<StepChain> advanced = advanceChains(waiting, snapshot);
+            announceRecovery(snapshot);
 
             overhead.charge(advanced, sinceRoundStart.elapsed().plus(idleTime).toNanos());
             advanced.stream()
@@ -247,6 +250,15 @@ public final class Engine {
             pollInterval = advanced.isEmpty() ? increase(pollInterval) : INITIAL_POLL_INTERVAL;
             idleTime = sleepUntilReply(pollInterval);
         }
+    }
+
+    private void announceRecovery(ClusterSnapshot snapshot) {
+        if (writeAvailability == null) {
+            writeAvailability = new WriteAvailability(setup.plan(), session.progress, snapshot);
+        }
+        writeAvailability
+                .detectRecovery(snapshot)
+                .ifPresent(recovery -> session.listener().say(recovery.describe()));
     }
 
     /** Advances every chain once, and returns those that made progress. If none runs afterwards, none is waiting. */
