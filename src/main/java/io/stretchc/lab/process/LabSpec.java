@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,8 @@ public record LabSpec(
         Secrets secrets) {
     /** The first port when the topology's ports cannot be used. */
     static final int FALLBACK_FIRST_PORT = 14_000;
+
+    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^ *#.*\n");
 
     /**
      * The secrets of a new lab.
@@ -183,9 +186,13 @@ public record LabSpec(
         }
     }
 
-    private static String digest(List<ConfigFile> files) {
+    /** Hashes configurations without their comment lines, which an upgrade of stretchc may reword. */
+    static String digest(List<ConfigFile> files) {
         MessageDigest sha = Sha256.newDigest();
-        files.forEach(f -> sha.update((f.path() + "\0" + f.text() + "\0").getBytes(StandardCharsets.UTF_8)));
+        for (ConfigFile file : files) {
+            String settings = COMMENT_LINE.matcher(file.text()).replaceAll("");
+            sha.update((file.path() + "\0" + settings + "\0").getBytes(StandardCharsets.UTF_8));
+        }
         return Sha256.hex(sha);
     }
 
