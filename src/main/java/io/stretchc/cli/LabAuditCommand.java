@@ -33,17 +33,16 @@ import picocli.CommandLine.Option;
 @Command(
         name = "audit",
         description = {
-            "Read the messages of `lab load` back from every replica that can be read, and compare them"
-                    + " with the ledger.",
-            "Reports which acknowledged messages are lost (before, between or after those that are"
-                    + " left), stored twice or never sent, which replicas differ from the leader, and which ack"
-                    + " floors went back; the RPO in messages and seconds, and how long each stream acknowledged"
-                    + " nothing. Ends with 3 if a promise was broken, with 6 if a stream could not be read."
+            "Check that no acknowledged message of `lab load` was lost.",
+            "Reads each reachable replica and compares it with the ledger. Reports lost, duplicated and"
+                    + " unexpected messages, diverged replicas, and ack floors that moved backwards. For each"
+                    + " stream, it shows the RPO and the longest write outage.",
+            "Exits with code 3 if a guarantee was violated, and with code 6 if a stream could not be read."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
-            "  stretchc lab audit topologies/stretch.yaml --ledger night.jsonl",
-            "  stretchc lab audit --context local --ledger night.jsonl --format json"
+            "  stretchc lab audit topologies/stretch.yaml --ledger ledger.jsonl",
+            "  stretchc lab audit --context local --ledger ledger.jsonl --format json"
         })
 final class LabAuditCommand extends AbstractCommand {
     /** The timeout for reading one stream. The first read may take as long as {@code --patience} instead. */
@@ -54,10 +53,10 @@ final class LabAuditCommand extends AbstractCommand {
     @Mixin
     private final LoadTargetOptions target = new LoadTargetOptions();
 
-    @Option(names = "--ledger", paramLabel = "FILE", required = true, description = "The ledger of the load.")
+    @Option(names = "--ledger", paramLabel = "FILE", required = true, description = "Ledger written by `lab load`.")
     private String ledgerFile;
 
-    @Option(names = "--format", paramLabel = "F", description = "text or json (default: text).")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text or json (default: text).")
     private ViewFormat format = ViewFormat.text;
 
     @Option(
@@ -65,8 +64,8 @@ final class LabAuditCommand extends AbstractCommand {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "20s",
-            description = "How long to wait for leaders, and for replicas that are behind or differ (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description =
+                    "How long to wait for leader elections, and for replicas to catch up (default: ${DEFAULT-VALUE}).")
     private Duration settleTimeout;
 
     @Override
@@ -79,11 +78,10 @@ final class LabAuditCommand extends AbstractCommand {
             if (report.isOtherCluster(audit.cluster())) {
                 return console.fail(
                         ExitCode.REFUSED,
-                        "the ledger " + Messages.quote(ledgerFile) + " belongs to the cluster "
-                                + Messages.quote(ledger.header().cluster()) + ", but this cluster is "
-                                + Messages.quote(audit.cluster())
-                                + "; name the topology, the context or a server of "
-                                + Messages.quote(ledger.header().cluster()) + ".");
+                        Messages.format("""
+                    ledger `%s` was recorded on cluster `%s`, not on `%s`
+
+                    Pass the topology, context or server of the cluster that it was recorded on.""", ledgerFile, ledger.header().cluster(), audit.cluster()));
             }
             format.print(console, () -> AuditView.json(report), s -> AuditText.of(report, s));
             return switch (report.verdict()) {
@@ -92,7 +90,8 @@ final class LabAuditCommand extends AbstractCommand {
                 case INCONCLUSIVE -> ExitCode.UNREACHABLE;
             };
         } catch (LedgerException e) {
-            return console.fail(ExitCode.INVALID, "the ledger " + Messages.quote(ledgerFile) + ": " + e.getMessage());
+            return console.fail(
+                    ExitCode.INVALID, "cannot read ledger " + Messages.quote(ledgerFile) + "\n\n" + e.getMessage());
         }
     }
 
@@ -100,7 +99,7 @@ final class LabAuditCommand extends AbstractCommand {
         try (InputStream in = InputFile.open(ledgerFile)) {
             return new LedgerCodec().read(in);
         } catch (IOException e) {
-            throw new LedgerException("It cannot be read: " + e.getMessage() + ".");
+            throw new LedgerException("Cause: " + e.getMessage() + ".");
         }
     }
 

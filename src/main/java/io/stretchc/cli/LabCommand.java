@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code stretchc lab}: groups the commands that run topologies as local processes. */
 @Command(
         name = "lab",
-        description = "Run topologies as real nats-server processes on this machine, and break them on purpose.",
+        description = "Run a topology as local nats-server processes, and inject faults.",
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc lab up topologies/stretch.yaml",
@@ -37,6 +37,6 @@ final class LabCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) {
-        throw new UsageException("A command is missing.");
+        throw new UsageException("missing command");
     }
 }

@@ -6,6 +6,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc lab down}: stops all servers of a lab and deletes it. */
 @Command(
         name = "down",
-        description = "End every process of a lab, and delete its stores, configurations and networks.",
+        description = "Stop a lab, and delete its data, configurations and networks.",
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc lab down")
 final class LabDownCommand extends AbstractCommand {
@@ -23,7 +24,11 @@ final class LabDownCommand extends AbstractCommand {
     @Mixin
     private final LabSelection selection = new LabSelection();
 
-    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "[TOPOLOGY]",
+            hideParamSyntax = true,
+            description = "Topology file that selects the lab.")
     private List<String> arguments = List.of();
 
     /** Also removes a named lab whose state file is damaged or missing; its directory identifies its processes. */
@@ -31,8 +36,7 @@ final class LabDownCommand extends AbstractCommand {
     ExitCode run(Console console) throws LocalServerException {
         try (Lab lab = selection.selectWithoutTargets(console, arguments).open(console)) {
             int endedProcesses = lab.down();
-            console.println(
-                    "lab " + lab.state().name() + ": " + endedProcesses + " processes ended, everything deleted");
+            console.println(describeRemoval(lab.state().name(), endedProcesses));
             return ExitCode.OK;
         } catch (LocalServerException e) {
             Optional<LabName> name = selection.labName().flatMap(LabName::parse);
@@ -40,10 +44,15 @@ final class LabDownCommand extends AbstractCommand {
             if (name.isEmpty() || !home.exists(name.get()) || hasReadableState(home, name.get())) {
                 throw e;
             }
-            console.println("lab " + name.get() + ": " + home.forceRemove(name.get())
-                    + " processes ended, everything deleted; its state file was not usable");
+            console.println(describeRemoval(name.get(), home.forceRemove(name.get()))
+                    + " Its state file was missing or corrupt.");
             return ExitCode.OK;
         }
+    }
+
+    private static String describeRemoval(LabName name, int stoppedServers) {
+        return "Removed lab " + name + ": stopped " + Messages.formatCount(stoppedServers, "server")
+                + " and deleted its data.";
     }
 
     private static boolean hasReadableState(LabHome home, LabName name) {

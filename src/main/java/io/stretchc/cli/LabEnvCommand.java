@@ -19,9 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "env",
         description = {
-            "Print the environment variables with which the nats CLI logs in to an account of a lab,"
-                    + " for a shell to read.",
-            "They contain the lab's password, which is useless outside this machine."
+            "Print shell variables that connect the nats CLI to a lab.",
+            "The output contains the lab's generated password, which works only for this lab."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -31,10 +30,17 @@ import picocli.CommandLine.Parameters;
         })
 final class LabEnvCommand extends AbstractCommand {
 
-    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "[TOPOLOGY]",
+            hideParamSyntax = true,
+            description = "Topology file that selects the lab.")
     private List<String> arguments = List.of();
 
-    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The account (default: the system account).")
+    @Option(
+            names = "--account",
+            paramLabel = "ACCOUNT",
+            description = "Account to connect to (default: the system account).")
     private @Nullable String account;
 
     @Mixin
@@ -46,8 +52,9 @@ final class LabEnvCommand extends AbstractCommand {
         LabState.Cluster cluster = lab.backbone();
         String name = account == null ? cluster.systemAccount() : account;
         if (!name.equals(cluster.systemAccount()) && !cluster.accounts().contains(name)) {
-            throw LocalServerException.invalid("The lab has no account " + Messages.quote(name) + "; it has "
-                    + Messages.quote(cluster.systemAccount()) + " and " + Messages.quoteAll(cluster.accounts()) + ".");
+            throw LocalServerException.invalid(Messages.format(
+                    "the lab has no account `%s`\n\nSystem account: `%s`. Other accounts: %s.",
+                    name, cluster.systemAccount(), cluster.accounts()));
         }
         String urls = Lab.members(lab).stream()
                 .filter(s -> s.cluster().equals(cluster.name()))

@@ -14,18 +14,20 @@ import picocli.CommandLine.Option;
 /** {@code stretchc lab fill}: fills the disks of servers. */
 @Command(
         name = "fill",
-        description = "Move the stores of servers to disks that are almost full. Refuses while they run; needs"
-                + " Linux and root.",
+        description = {
+            "Simulate a full disk on stopped servers.",
+            "Moves their stores to a small, almost full file system. Needs Linux and root."
+        },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc lab fill us_1          # after `stretchc lab kill us_1`",
-            "  stretchc lab fill --undo us_1   # the same, before `stretchc lab start us_1`"
+            "  stretchc lab fill --undo us_1   # also needs the server to be stopped"
         })
 final class LabFillCommand extends AbstractCommand {
     @Mixin
     private final LabServerArguments arguments = new LabServerArguments();
 
-    @Option(names = "--undo", description = "Move them back to a disk with room; nothing is deleted.")
+    @Option(names = "--undo", description = "Move the stores back to the normal disk, with their data.")
     private boolean undo;
 
     @Override
@@ -35,10 +37,10 @@ final class LabFillCommand extends AbstractCommand {
             List<LocalServer> servers = new ServerSelector(lab.state()).servers(selected.arguments());
             if (undo) {
                 lab.freeDisks(servers);
-                LabOutput.printServers(console, "with room again", servers, "");
+                LabOutput.printServers(console, "Freed the disk of", servers, "");
             } else {
                 lab.fillDisks(servers);
-                LabOutput.printServers(console, "almost full", servers, "");
+                LabOutput.printServers(console, "Filled the disk of", servers, "");
             }
         }
         return ExitCode.OK;

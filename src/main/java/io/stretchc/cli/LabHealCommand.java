@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc lab heal}: ends all network partitions of a lab. */
 @Command(
         name = "heal",
-        description = "Undo all cuts that `lab partition` made.",
+        description = "Remove all network partitions of a lab.",
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc lab heal")
 final class LabHealCommand extends AbstractCommand {
@@ -20,13 +20,17 @@ final class LabHealCommand extends AbstractCommand {
     @Mixin
     private final LabSelection selection = new LabSelection();
 
-    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "[TOPOLOGY]",
+            hideParamSyntax = true,
+            description = "Topology file that selects the lab.")
     private List<String> arguments = List.of();
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
         try (Lab lab = selection.selectWithoutTargets(console, arguments).open(console)) {
-            console.println(lab.heal() == 0 ? "nothing was cut" : "all cuts undone");
+            console.println(lab.heal() == 0 ? "The lab has no partitions." : "Removed all partitions.");
         }
         return ExitCode.OK;
     }

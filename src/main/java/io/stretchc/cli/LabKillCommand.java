@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 /** {@code stretchc lab kill}: kills servers. */
 @Command(
         name = "kill",
-        description = "Kill servers at once (SIGKILL), as a power cut would. Their stores stay.",
+        description = "Kill servers (SIGKILL), and keep their stores.",
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {"  stretchc lab kill us", "  stretchc lab kill us_1,us_2"})
 final class LabKillCommand extends AbstractCommand {
@@ -26,7 +26,7 @@ final class LabKillCommand extends AbstractCommand {
         SelectedLab selected = arguments.select(console);
         try (Lab lab = selected.open(console)) {
             List<LocalServer> servers = new ServerSelector(lab.state()).serversAndStandbys(selected.arguments());
-            LabOutput.printServers(console, "killed", Processes.kill(servers), "none of them was running");
+            LabOutput.printServers(console, "Killed", Processes.kill(servers), "None of these servers is running.");
         }
         return ExitCode.OK;
     }

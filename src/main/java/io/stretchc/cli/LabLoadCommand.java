@@ -7,6 +7,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.ledger.LoadCounts;
 import io.stretchc.lab.ledger.StreamKind;
+import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.lab.load.LedgerFile;
 import io.stretchc.lab.load.Load;
 import io.stretchc.lab.load.LoadProgress;
@@ -40,17 +41,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "load",
         description = {
-            "Send messages to streams of every kind at a steady rate, and record in a ledger what" + " became of each.",
-            "The writers of each site connect to the servers of their own site first. Streams that are"
-                    + " missing are created: LOAD_R1, LOAD_R3, KV_LOAD (a key-value bucket) and LOAD_WQ (a work"
-                    + " queue). After Ctrl-C the load ends properly, with a complete ledger. `lab audit` then"
-                    + " checks whether the cluster kept what it acknowledged."
+            "Publish messages, and record every ack in a ledger.",
+            "Each site has its own publishers, which prefer that site's servers. Creates these streams if"
+                    + " they are missing: LOAD_R1, LOAD_R3, KV_LOAD (a key-value bucket) and LOAD_WQ (a work queue)."
+                    + " Ctrl-C stops the load and completes the ledger. Then run `lab audit` to check for lost"
+                    + " messages."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
-            "  stretchc lab load topologies/stretch.yaml --for 1m --rate 500 --ledger night.jsonl",
+            "  stretchc lab load topologies/stretch.yaml --for 1m --rate 500 --ledger ledger.jsonl",
             "  stretchc lab load topologies/stretch.yaml --streams r3,kv --tag ha:1 --stream foo",
-            "  stretchc lab audit topologies/stretch.yaml --ledger night.jsonl"
+            "  stretchc lab audit topologies/stretch.yaml --ledger ledger.jsonl"
         })
 final class LabLoadCommand extends AbstractCommand {
     /** How long a message is retried. */
@@ -67,22 +68,22 @@ final class LabLoadCommand extends AbstractCommand {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "30s",
-            description = "How long to send, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
+            description = "How long to publish, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
     private Duration duration;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Messages per second, of all writers together (default: ${DEFAULT-VALUE}).")
+            description = "Total messages published per second (default: ${DEFAULT-VALUE}).")
     private int rate = 300;
 
-    @Option(names = "--ledger", paramLabel = "FILE", description = "The ledger, a new file (default: load-RUN.jsonl).")
+    @Option(names = "--ledger", paramLabel = "FILE", description = "Ledger file to create (default: load-RUN.jsonl).")
     private @Nullable Path ledgerFile;
 
     @Option(
             names = "--writers",
             paramLabel = "N",
-            description = "Writers for each site and stream (default: ${DEFAULT-VALUE}).")
+            description = "Publishers per site and stream (default: ${DEFAULT-VALUE}).")
     private int writers = 1;
 
     @Option(
@@ -90,19 +91,16 @@ final class LabLoadCommand extends AbstractCommand {
             paramLabel = "KINDS",
             split = ",",
             defaultValue = "r1,r3,kv,wq",
-            description = "Its own streams: r1, r3, kv, wq, or none (default: ${DEFAULT-VALUE}).")
+            description = "Built-in streams to publish to: r1, r3, kv, wq, or none (default: ${DEFAULT-VALUE}).")
     private List<String> builtInStreams;
 
-    @Option(
-            names = "--stream",
-            paramLabel = "NAME",
-            description = "An existing stream to load as well; may be repeated.")
+    @Option(names = "--stream", paramLabel = "NAME", description = "Also publish to this existing stream. Repeatable.")
     private List<String> existingStreams = List.of();
 
     @Option(
             names = "--tag",
             paramLabel = "TAG",
-            description = "Create streams only on servers with this tag; may be repeated.")
+            description = "Placement tag for the streams that it creates. Repeatable.")
     private List<String> tags = List.of();
 
     @Option(
@@ -110,7 +108,7 @@ final class LabLoadCommand extends AbstractCommand {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "2s",
-            description = "How long an attempt waits for its ack (default: ${DEFAULT-VALUE}).")
+            description = "Ack timeout of each publish (default: ${DEFAULT-VALUE}).")
     private Duration ackTimeout;
 
     @Option(
@@ -118,7 +116,7 @@ final class LabLoadCommand extends AbstractCommand {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "60s",
-            description = "How long to wait at the end for acks that are still open (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for pending acks at the end (default: ${DEFAULT-VALUE}).")
     private Duration drainTimeout;
 
     @Override
@@ -131,9 +129,9 @@ final class LabLoadCommand extends AbstractCommand {
         } catch (FileAlreadyExistsException e) {
             return console.fail(
                     ExitCode.INVALID,
-                    "the ledger " + Messages.quote(file)
-                            + " exists already, and a ledger belongs to a single run;"
-                            + " name another with --ledger.");
+                    "ledger " + Messages.quote(file)
+                            + " already exists\n\n"
+                            + "Each run needs a new ledger. Pass another file name with `--ledger`.");
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(file, e);
         }
@@ -144,11 +142,12 @@ final class LabLoadCommand extends AbstractCommand {
         OptionChecks.requireInRange("--writers", writers, 1, 200);
         for (String kind : builtInStreams) {
             if (!List.of("r1", "r3", "kv", "wq", "none").contains(kind)) {
-                throw new UsageException(Messages.quote(kind) + " is not one of the streams r1, r3, kv, wq.");
+                throw new UsageException(
+                        "invalid value " + Messages.quote(kind) + " for --streams: expected r1, r3, kv, wq or none");
             }
         }
         if (chooseStreams(MAX_REPLICAS).isEmpty()) {
-            throw new UsageException("there is no stream to send to; name one with --streams or --stream.");
+            throw new UsageException("no stream to publish to: pass --streams or --stream");
         }
     }
 
@@ -187,24 +186,25 @@ final class LabLoadCommand extends AbstractCommand {
                 onExit.close();
             }
         }
-        console.say("the ledger is " + Messages.quote(file));
-        console.print(renderCounts(counted, console.screen()));
+        console.say("Wrote ledger " + Messages.quote(file) + ".");
+        console.print(renderCounts(account.name(), counted, console.screen()));
         return ExitCode.OK;
     }
 
     /** Renders a row of counts for each stream, and the most frequent reason for refusals. */
-    private static String renderCounts(SortedMap<String, LoadCounts> streams, Screen screen) {
-        TextTable table = screen.newTable().addRow("stream", "attempts", "acks", "timeouts", "refusals", "taken");
+    private static String renderCounts(String account, SortedMap<String, LoadCounts> streams, Screen screen) {
+        TextTable table = screen.newTable().addRow("STREAM", "ATTEMPTS", "ACKED", "TIMED OUT", "REJECTED", "CONSUMED");
         streams.forEach((stream, counted) -> {
             var counts = Stream.of(
                     counted.attempts(), counted.acks(), counted.timeouts(), counted.refusals(), counted.consumed());
-            table.addRow(Stream.concat(Stream.of(Messages.sanitize(stream)), counts.map(String::valueOf))
+            table.addRow(Stream.concat(
+                            Stream.of(Messages.sanitize(StreamLabel.of(account, stream))), counts.map(String::valueOf))
                     .toArray(String[]::new));
         });
         LoadCounts total = streams.values().stream().reduce(new LoadCounts(), LoadCounts::plus);
         return table.render("")
                 + total.mostFrequentRefusal()
-                        .map(reason -> "Most refusals: " + Messages.sanitize(reason) + " ("
+                        .map(reason -> "Most common rejection: " + Messages.sanitize(reason) + " ("
                                 + total.refusalReasons().get(reason) + " of " + total.refusals() + ")\n")
                         .orElse("");
     }
@@ -223,10 +223,10 @@ final class LabLoadCommand extends AbstractCommand {
         LoadCounts total = progress.total();
         return String.format(
                 Locale.ROOT,
-                "%s, %d sent, %d acked, %d late, %d refused, %d open",
+                "%s, %d sent, %d acked, %d timed out, %d rejected, %d pending",
                 progress.draining()
-                        ? "draining"
-                        : Math.max(0, duration.toSeconds() - progress.elapsedSeconds()) + " s to go",
+                        ? "finishing"
+                        : Math.max(0, duration.toSeconds() - progress.elapsedSeconds()) + " s left",
                 total.attempts(),
                 total.acks(),
                 total.timeouts(),

@@ -17,18 +17,22 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc lab logs}: prints the last log lines of servers. */
 @Command(
         name = "logs",
-        description = "Print the last log lines of servers of a lab; of all servers if none is named.",
+        description = "Print the last log lines of a lab's servers.",
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc lab logs us_1 --lines 50")
 final class LabLogsCommand extends AbstractCommand {
 
-    @Parameters(arity = "0..*", paramLabel = "[TARGET...]", hideParamSyntax = true, description = "Servers or sites.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "[TARGET...]",
+            hideParamSyntax = true,
+            description = "Servers or sites (default: all).")
     private List<String> arguments = List.of();
 
     @Mixin
     private final LabSelection selection = new LabSelection();
 
-    @Option(names = "--lines", paramLabel = "N", description = "Number of lines for each server (default: 20).")
+    @Option(names = "--lines", paramLabel = "N", description = "Lines per server (default: 20).")
     private int lines = 20;
 
     @Override

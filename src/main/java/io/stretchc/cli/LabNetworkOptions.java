@@ -17,34 +17,35 @@ final class LabNetworkOptions {
     @Option(
             names = "--ports",
             paramLabel = "FIRST",
-            description = "Use ports from this one upwards, instead of those of the topology.")
+            description = "Use consecutive ports from FIRST instead of the topology's ports.")
     @Nullable
     Integer firstPort;
 
     @Option(
             names = "--netns",
-            description = "Give every server a network namespace, so that `lab partition` works; needs Linux and root.")
+            description =
+                    "Run each server in its own network namespace, as `lab partition` requires. Needs Linux and root.")
     boolean usesNamespaces;
 
     @Option(
             names = "--delay",
             paramLabel = "TIME",
             converter = DelayConverter.class,
-            description = "With --netns: the time that a packet takes from one site to another, such as 40ms.")
+            description = "One-way latency between sites, such as 40ms. Needs --netns.")
     private @Nullable Duration delay;
 
     @Option(
             names = "--jitter",
             paramLabel = "TIME",
             converter = DelayConverter.class,
-            description = "With --delay: by how much this time varies, up and down.")
+            description = "Variation of the latency, plus or minus. Needs --delay.")
     private @Nullable Duration jitter;
 
     @Option(
             names = "--loss",
             paramLabel = "P%",
             converter = PercentageConverter.class,
-            description = "With --netns: how many packets between sites are lost.")
+            description = "Packet loss between sites, in percent. Needs --netns.")
     private @Nullable Double lossPercent;
 
     /** Returns the simulated network conditions; null if none were requested. */
@@ -54,8 +55,10 @@ final class LabNetworkOptions {
             return null;
         }
         if (!usesNamespaces) {
-            throw LocalServerException.invalid(
-                    "--delay, --jitter and --loss need --netns: without it, all servers share one network interface.");
+            throw LocalServerException.invalid("""
+                    --delay, --jitter and --loss need --netns
+
+                    Without `--netns`, all servers share the loopback interface.""");
         }
         return WanProfile.of(
                 Objects.requireNonNullElse(delay, Duration.ZERO),

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 final class LabOutput {
     private LabOutput() {}
 
-    /** Prints a line such as {@code killed: us_1, us_2}, or the other message if there are no servers. */
+    /** Prints a line such as {@code Killed us_1, us_2}, or the other message if there are no servers. */
     static void printServers(Console console, String label, List<LocalServer> servers, String messageIfNone) {
-        console.println(servers.isEmpty() ? messageIfNone : label + ": " + joinNames(servers));
+        console.println(servers.isEmpty() ? messageIfNone : label + " " + joinNames(servers));
     }
 
     static String joinNames(List<LocalServer> servers) {

@@ -17,8 +17,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "partition",
         description = {
-            "Cut the network between groups of servers: packets vanish, connections stay open.",
-            "Needs a lab that was started with `lab up --netns`. `lab heal` undoes all cuts."
+            "Partition the network between groups of servers.",
+            "Drops packets without closing connections. Needs a lab started with `lab up --netns`. `lab"
+                    + " heal` removes all partitions."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {"  stretchc lab partition 'emea|us'", "  stretchc lab partition 'us_1,us_2|us_3|emea'"})
@@ -31,7 +32,7 @@ final class LabPartitionCommand extends AbstractCommand {
             arity = "1..*",
             paramLabel = "A|B...",
             hideParamSyntax = true,
-            description = "Groups of servers or sites, separated by bars, to cut off from each other.")
+            description = "Groups of servers or sites to isolate from each other, separated by `|`.")
     private List<String> arguments;
 
     @Override
@@ -44,7 +45,8 @@ final class LabPartitionCommand extends AbstractCommand {
                     lab.partition(groups.get(i), groups.get(j));
                 }
             }
-            console.println("cut: " + groups.stream().map(LabOutput::joinNames).collect(Collectors.joining(" | ")));
+            console.println(
+                    "Partitioned: " + groups.stream().map(LabOutput::joinNames).collect(Collectors.joining(" | ")));
         }
         return ExitCode.OK;
     }
@@ -54,12 +56,12 @@ final class LabPartitionCommand extends AbstractCommand {
         for (String side : String.join(",", arguments).split("\\|", -1)) {
             List<LocalServer> group = new ServerSelector(lab.state()).serversAndStandbys(List.of(side));
             if (group.isEmpty()) {
-                throw LocalServerException.invalid("A cut needs servers on both sides, as in 'emea|us'.");
+                throw LocalServerException.invalid("a partition needs servers on both sides, as in 'emea|us'");
             }
             groups.add(group);
         }
         if (groups.size() < 2) {
-            throw LocalServerException.invalid("A cut needs two sides with a bar between them, as in 'emea|us'.");
+            throw LocalServerException.invalid("a partition needs two groups separated by `|`, as in 'emea|us'");
         }
         return groups;
     }

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = {
-            "Start an arbiter, stand-in or replacement of the topology.",
-            "Refuses a stand-in while the server with the same name still runs."
+            "Start a standby server: arbiter, stand-in or replacement.",
+            "A stand-in cannot start while the server with the same name is running."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {"  stretchc lab run arbiter emea_4", "  stretchc lab run replacement us_1.1"})
@@ -33,7 +33,7 @@ final class LabRunCommand extends AbstractCommand {
             arity = "2..*",
             paramLabel = "ROLE NAME...",
             hideParamSyntax = true,
-            description = "arbiter, stand-in or replacement, and its name in the topology.")
+            description = "The role (arbiter, stand-in or replacement), then names from the topology.")
     private List<String> arguments;
 
     @Override
@@ -46,7 +46,7 @@ final class LabRunCommand extends AbstractCommand {
             for (String name : roleAndNames.subList(1, roleAndNames.size())) {
                 servers.add(new ServerSelector(lab.state()).standby(role, name));
             }
-            LabOutput.printServers(console, "started", lab.start(servers), "all of them are running already");
+            LabOutput.printServers(console, "Started", lab.start(servers), "These servers are already running.");
         }
         return ExitCode.OK;
     }
@@ -55,7 +55,7 @@ final class LabRunCommand extends AbstractCommand {
         return Stream.of(Role.ARBITER, Role.STAND_IN, Role.REPLACEMENT)
                 .filter(role -> role.title().equals(argument))
                 .findFirst()
-                .orElseThrow(() -> LocalServerException.invalid(Messages.quote(argument)
-                        + " is not a role that `lab run` can start; those are arbiter, stand-in and replacement."));
+                .orElseThrow(() -> LocalServerException.invalid(
+                        "invalid role " + Messages.quote(argument) + ": expected arbiter, stand-in or replacement"));
     }
 }

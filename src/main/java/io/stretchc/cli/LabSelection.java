@@ -2,6 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.platform.text.Messages;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
  * Selects a lab: by {@code --lab}, else by a topology file among the arguments, else as the only one that is running.
  */
 final class LabSelection {
-    @Option(names = "--lab", paramLabel = "NAME", description = "The lab, if more than one runs.")
+    @Option(names = "--lab", paramLabel = "NAME", description = "Lab to use, if more than one is running.")
     private @Nullable String labName;
 
     Optional<String> labName() {
@@ -30,7 +31,7 @@ final class LabSelection {
         if (!selected.arguments().isEmpty()) {
             throw LocalServerException.invalid(
                     Messages.quote(selected.arguments().get(0))
-                            + " is not a topology file. To choose a lab by its name, use `--lab`.");
+                            + " is not a topology file\n\nTo select a lab by name, pass `--lab NAME`.");
         }
         return selected;
     }
@@ -41,7 +42,7 @@ final class LabSelection {
         Optional<String> topologyFile =
                 arguments.stream().filter(LabSelection::isYamlFileName).findFirst();
         if (topologyFile.isPresent() && !Files.exists(Path.of(topologyFile.get()))) {
-            throw LocalServerException.invalid("There is no topology " + Messages.quote(topologyFile.get()) + ".");
+            throw LocalServerException.invalid("topology file " + Messages.quote(topologyFile.get()) + " not found");
         }
         var otherArguments = new ArrayList<>(arguments);
         topologyFile.ifPresent(otherArguments::remove);
@@ -61,8 +62,8 @@ final class LabSelection {
                 .filter(lab -> lab.topology().equals(absolute))
                 .toList();
         if (matches.isEmpty()) {
-            throw LocalServerException.invalid(
-                    "There is no lab of " + absolute + " on this machine; `stretchc lab up` starts one.");
+            throw LocalServerException.invalid("no lab found for topology " + Messages.quote(file)
+                    + "\n\nStart one with `stretchc lab up " + DisplayedArgument.quote(file.toString()) + "`.");
         }
         return LabCatalog.selectOnly(matches);
     }

@@ -15,8 +15,7 @@ final class LabServerArguments {
             arity = "1..*",
             paramLabel = "TARGET...",
             hideParamSyntax = true,
-            description = "Servers or sites; a site includes those of its arbiters, stand-ins and replacements that"
-                    + " run, except for `start` and `wipe`.")
+            description = "Servers or sites. For `kill` and `stop`, a site includes its running standby servers.")
     private List<String> arguments;
 
     SelectedLab select(Console console) throws LocalServerException {

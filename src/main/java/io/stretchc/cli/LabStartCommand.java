@@ -24,24 +24,24 @@ import picocli.CommandLine.Option;
 /** {@code stretchc lab start}: starts stopped servers with their existing stores. */
 @Command(
         name = "start",
-        description = "Start servers that do not run, with their existing stores, and wait until they are current.",
+        description = {"Start stopped servers.", "They keep their existing stores. Waits until they have caught up."},
         footerHeading = AbstractCommand.EXAMPLES,
-        footer = {"  stretchc lab start us", "  stretchc lab start us --server-version 2.11.17   # another release"})
+        footer = {"  stretchc lab start us", "  stretchc lab start us --server-version 2.11.17   # change the version"})
 final class LabStartCommand extends AbstractCommand {
     @Mixin
     private final LabServerArguments arguments = new LabServerArguments();
 
-    @Option(names = "--no-wait", description = "Do not wait until they are current.")
+    @Option(names = "--no-wait", description = "Do not wait for the servers to catch up.")
     private boolean noWait;
 
-    @Option(names = "--timeout", paramLabel = "S", description = "Seconds to wait at most (default: 120).")
+    @Option(names = "--timeout", paramLabel = "S", description = "Timeout in seconds (default: 120).")
     private int timeoutSeconds = 120;
 
     @Option(
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "nats-server release that they run from now on; fetched if this machine does not have it.")
+            description = "Switch the servers to this nats-server version. Downloaded if missing.")
     private @Nullable ServerVersion version;
 
     @Override
@@ -52,7 +52,7 @@ final class LabStartCommand extends AbstractCommand {
             if (version != null) {
                 servers = switchVersion(console, lab, servers, version);
             }
-            LabOutput.printServers(console, "started", lab.start(servers), "all of them are running already");
+            LabOutput.printServers(console, "Started", lab.start(servers), "These servers are already running.");
             if (!noWait) {
                 new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), List.of()).awaitStarted(servers);
             }

@@ -6,6 +6,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,20 +17,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         description = {
-            "List the labs of this machine with their processes, or one lab if it is named.",
-            "For the state of the cluster, use `stretchc status TOPOLOGY`."
+            "List the labs on this machine, and their servers.",
+            "For the health of a lab's cluster, run `stretchc status TOPOLOGY`."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc lab status")
 final class LabStatusCommand extends AbstractCommand {
 
-    @Parameters(arity = "0..1", paramLabel = "[TOPOLOGY]", hideParamSyntax = true, description = "Topology of the lab.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "[TOPOLOGY]",
+            hideParamSyntax = true,
+            description = "Topology file that selects the lab.")
     private List<String> arguments = List.of();
 
     @Mixin
     private final LabSelection selection = new LabSelection();
 
-    @Option(names = "--format", paramLabel = "F", description = "text or json.")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text or json (default: text).")
     private ViewFormat format = ViewFormat.text;
 
     @Override
@@ -39,7 +44,7 @@ final class LabStatusCommand extends AbstractCommand {
                 ? List.of(selection.selectWithoutTargets(console, arguments).state())
                 : catalog.home().all();
         format.print(console, () -> LabView.json(shown), screen -> LabView.text(shown, screen));
-        catalog.home().findProblems().forEach(b -> console.say("stretchc: " + b));
+        catalog.home().findProblems().forEach(problem -> console.say("Warning: " + Messages.toOneLine(problem)));
         return ExitCode.OK;
     }
 }

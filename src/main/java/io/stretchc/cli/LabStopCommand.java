@@ -16,8 +16,10 @@ import picocli.CommandLine.Option;
 /** {@code stretchc lab stop}: stops servers in lame duck mode. */
 @Command(
         name = "stop",
-        description = "Stop servers in lame duck mode: they hand over what they lead and close their client"
-                + " connections.",
+        description = {
+            "Stop servers gracefully, in lame duck mode.",
+            "They transfer their leaderships and close their client connections first."
+        },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc lab stop us_1")
 final class LabStopCommand extends AbstractCommand {
@@ -27,7 +29,7 @@ final class LabStopCommand extends AbstractCommand {
     @Option(
             names = "--timeout",
             paramLabel = "S",
-            description = "Seconds to wait at most (default: 180); closing client connections can take two minutes.")
+            description = "Timeout in seconds (default: 180). Closing client connections can take two minutes.")
     private int timeoutSeconds = 180;
 
     @Override
@@ -37,9 +39,9 @@ final class LabStopCommand extends AbstractCommand {
             List<LocalServer> servers = new ServerSelector(lab.state()).serversAndStandbys(selected.arguments());
             LabOutput.printServers(
                     console,
-                    "stopped",
+                    "Stopped",
                     Processes.stopInLameDuckMode(servers, Duration.ofSeconds(timeoutSeconds)),
-                    "none of them was running");
+                    "None of these servers is running.");
         }
         return ExitCode.OK;
     }

@@ -46,10 +46,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "up",
         description = {
-            "Run a topology as real nats-server processes on this machine, and wait until it is ready.",
-            "The servers keep running after the command ends, until `lab down`. Ports are those of the"
-                    + " topology unless --ports or --netns is given; all addresses are local to this machine. The"
-                    + " declared streams are created. The same command again starts servers that have ended."
+            "Start a topology as local nats-server processes.",
+            "Waits until the cluster is ready, and creates the declared streams. The servers keep running"
+                    + " until `lab down`. They listen only on local addresses, and use the topology's ports unless"
+                    + " you pass --ports. Run the command again to start servers that have stopped."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -71,29 +71,27 @@ final class LabUpCommand extends AbstractCommand {
     @Option(
             names = "--server-version",
             paramLabel = "[NAME=]V",
-            description = "nats-server release to run, fetched if this machine does not have it; with the name of a"
-                    + " server or site, only for that one. May be repeated.")
+            description = "nats-server version to run, for all servers or for the server or site NAME."
+                    + " Downloaded if missing. Repeatable.")
     private List<String> versionArguments = List.of();
 
     @Mixin
     private final LabNetworkOptions network = new LabNetworkOptions();
 
-    @Option(names = "--no-streams", description = "Create no streams.")
+    @Option(names = "--no-streams", description = "Do not create the declared streams.")
     private boolean noStreams;
 
     @Option(names = "--no-wait", description = "Do not wait until the cluster is ready.")
     private boolean noWait;
 
-    @Option(names = "--timeout", paramLabel = "S", description = "Seconds to wait at most (default: 120).")
+    @Option(names = "--timeout", paramLabel = "S", description = "Timeout in seconds (default: 120).")
     private int timeoutSeconds = 120;
 
     @Override
     ExitCode run(Console console) throws LocalServerException, BinaryException {
         WanProfile distance = network.distance();
         if (network.usesNamespaces && network.firstPort != null) {
-            throw new UsageException(
-                    "With --netns every server has an address and the topology's ports, so that --ports has no"
-                            + " meaning.");
+            throw new UsageException("--ports cannot be used with --netns, which gives each server its own address");
         }
         Instant start = Instant.now();
         Map<String, ServerVersion> versions = parseVersions();
@@ -115,18 +113,18 @@ final class LabUpCommand extends AbstractCommand {
         Lab.Opened opened =
                 Lab.createOrOpen(LabCatalog.of(console.environment()).home(), plan, console.environment());
         try (Lab openLab = opened.lab()) {
-            opened.notes().forEach(n -> console.say("lab " + lab + ": " + n));
+            opened.notes().forEach(n -> console.say("Note: " + n));
             LabChange.recordRunningTopology(console, openLab, topologyFile, oldest);
             List<LocalServer> started = startMembers(opened);
-            console.waits(Messages.formatCount(started.size(), "server") + " of the lab started");
+            console.showActivity("Starting " + Messages.formatCount(started.size(), "server"));
             return awaitAndReport(console, openLab, oldest, start);
         }
     }
 
     private static LabName parseLabName(String name) throws LocalServerException {
         return LabName.parse(name)
-                .orElseThrow(() -> LocalServerException.invalid(
-                        Messages.quote(name) + " cannot name a lab: letters, digits, `_`, `-` and `.` can."));
+                .orElseThrow(() -> LocalServerException.invalid("invalid lab name " + Messages.quote(name)
+                        + "\n\nUse up to 64 letters, digits, `_`, `-` and `.`."));
     }
 
     private static List<LocalServer> startMembers(Lab.Opened opened) throws LocalServerException {
@@ -155,7 +153,7 @@ final class LabUpCommand extends AbstractCommand {
             }
         }
         console.print(LabView.text(List.of(lab.state()), console.screen()));
-        console.say("lab " + lab.state().name() + (noWait ? ": started, in " : ": ready, in ")
+        console.say("Lab " + lab.state().name() + (noWait ? " started in " : " ready in ")
                 + Messages.formatSeconds(Duration.between(start, Instant.now()).toNanos()));
         return hasAllStreams ? ExitCode.OK : ExitCode.DIFFERENT;
     }
@@ -169,8 +167,8 @@ final class LabUpCommand extends AbstractCommand {
                     .filter(w -> !w.anyPatch())
                     .map(WantedVersion::lowest);
             if (version.isEmpty()) {
-                throw new UsageException(
-                        Messages.quote(argument) + " is not a release such as 2.12.15 or us_1=2.12.15.");
+                throw new UsageException("invalid version " + Messages.quote(argument)
+                        + ": expected a value such as 2.12.15 or us_1=2.12.15");
             }
             if (KnownVersions.wasSkipped(version.get())) {
                 throw new UsageException(VersionConverter.describeSkipped(version.get()) + ".");
@@ -198,8 +196,8 @@ final class LabUpCommand extends AbstractCommand {
                 topology.clusters().stream().flatMap(c -> c.all()).toList();
         for (String target : versions.keySet()) {
             if (!target.equals(ALL_SERVERS) && servers.stream().noneMatch(server -> hasNameOrSite(server, target))) {
-                throw LocalServerException.invalid("--server-version names " + Messages.quote(target)
-                        + ", but the topology has no such server or site.");
+                throw LocalServerException.invalid(
+                        "--server-version: the topology has no server or site " + Messages.quote(target));
             }
         }
         var finder = new BinaryFinder(console.environment(), console::say, InstantSource.system());
@@ -208,7 +206,7 @@ final class LabUpCommand extends AbstractCommand {
             ServerVersion version = versionOf(server, versions, topology);
             if (version == null) {
                 throw LocalServerException.invalid(
-                        "The topology does not declare a nats-server version; give --server-version.");
+                        "the topology declares no nats-server version\n\nPass `--server-version`.");
             }
             if (!binaries.containsKey(version)) {
                 binaries.put(version, finder.fetch(WantedVersion.exactly(version)));
@@ -225,7 +223,7 @@ final class LabUpCommand extends AbstractCommand {
             throws LocalServerException {
         ServerVersion oldest = binaries.keySet().stream()
                 .min(Comparator.naturalOrder())
-                .orElseThrow(() -> LocalServerException.invalid("The topology has no servers to run."));
+                .orElseThrow(() -> LocalServerException.invalid("the topology has no servers"));
         return oldest.equals(topology.backbone().version())
                 ? topology
                 : TopologyLoader.read(console, topologyFile, oldest);

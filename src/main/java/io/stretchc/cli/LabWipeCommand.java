@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 /** {@code stretchc lab wipe}: deletes the stores of servers. */
 @Command(
         name = "wipe",
-        description = "Delete the stores of servers, as if they got new disks. Refuses while they run.",
+        description = "Delete the stores of stopped servers, to simulate new disks.",
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc lab wipe us_1   # after `stretchc lab kill us_1`")
 final class LabWipeCommand extends AbstractCommand {
@@ -26,7 +26,7 @@ final class LabWipeCommand extends AbstractCommand {
         try (Lab lab = selected.open(console)) {
             List<LocalServer> servers = new ServerSelector(lab.state()).servers(selected.arguments());
             lab.wipe(servers);
-            LabOutput.printServers(console, "wiped", servers, "");
+            LabOutput.printServers(console, "Deleted the store of", servers, "");
         }
         return ExitCode.OK;
     }

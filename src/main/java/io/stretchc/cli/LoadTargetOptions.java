@@ -23,7 +23,7 @@ final class LoadTargetOptions {
     @Option(
             names = "--account",
             paramLabel = "ACCOUNT",
-            description = "The account of the streams; needed if there are logins to several accounts.")
+            description = "Account of the streams. Required if you have credentials for several accounts.")
     private @Nullable String accountName;
 
     @Mixin
@@ -69,16 +69,21 @@ final class LoadTargetOptions {
         }
         if (name == null || name.isEmpty()) {
             if (clusterSettings.accounts().size() != 1) {
-                throw new CredentialsException("There are logins to "
+                throw new CredentialsException("found credentials for more than one account: "
                         + Messages.quoteAll(clusterSettings.accounts().keySet())
-                        + "; name the account of the streams with --account.");
+                        + "\n\nSelect the account of the streams with `--account`.");
             }
             name = clusterSettings.accounts().firstKey();
         }
         ConnectionSettings settings = clusterSettings.accounts().get(name);
         if (settings == null) {
-            throw new CredentialsException("There is no login to the account " + Messages.quote(name) + ", only to "
-                    + Messages.quoteAll(clusterSettings.accounts().keySet()) + "; give one with --account-context.");
+            throw new CredentialsException(
+                    Messages.format("""
+                    no credentials for account `%s`
+
+                    Accounts with credentials: %s.
+
+                    Pass `--account-context ACCOUNT=CONTEXT`.""", name, clusterSettings.accounts().keySet()));
         }
         return new Account(name, settings, clusterSettings);
     }

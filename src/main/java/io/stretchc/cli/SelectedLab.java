@@ -16,7 +16,7 @@ record SelectedLab(LabHome home, LabState state, List<String> arguments) {
     /** Opens the lab for a change. It stays locked until it is closed. */
     Lab open(Console console) throws LocalServerException {
         Lab lab = Lab.open(home, state.name(), console.environment());
-        console.waits("the servers of the lab");
+        console.showActivity("Updating the lab");
         return lab;
     }
 }

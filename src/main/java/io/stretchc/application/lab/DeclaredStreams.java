@@ -22,7 +22,7 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(15);
     private static final JetStreamApiError NO_RESPONSE =
-            new JetStreamApiError(503, ErrorCode.CLUSTER_UNAVAILABLE.number(), "no server answers.");
+            new JetStreamApiError(503, ErrorCode.CLUSTER_UNAVAILABLE.number(), "no server responded.");
 
     /** Creates the streams, and reports those that it cannot create. Returns whether all of them exist now. */
     public boolean create() throws LocalServerException {
@@ -35,8 +35,10 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
             for (StreamSpec stream : streams) {
                 Optional<String> failure = createWithRetries(live, stream);
                 if (failure.isPresent()) {
-                    console.say("  stream " + Messages.quote(stream.name()) + " was not created: "
-                            + Messages.sanitizeSentence(failure.get()));
+                    console.say(
+                            "Warning: cannot create stream "
+                                    + Messages.quote(stream.account() + "/"
+                                            + stream.name().text()) + ": " + Messages.sanitizeSentence(failure.get()));
                     allExist = false;
                 }
             }
@@ -50,7 +52,7 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
     private Optional<String> createWithRetries(LiveCluster live, StreamSpec stream) throws QueryFault {
         Optional<ClusterQuery> account = live.account(stream.account().text());
         if (account.isEmpty()) {
-            return Optional.of("there is no login to account " + stream.account() + ".");
+            return Optional.of("the lab has no credentials for its account.");
         }
         Instant deadline = console.clock().now().plus(RETRY_TIMEOUT);
         while (true) {

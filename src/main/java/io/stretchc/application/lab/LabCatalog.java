@@ -36,10 +36,10 @@ public record LabCatalog(LabHome home) {
             return selectOnly(home.all());
         }
         LabName parsed = LabName.parse(name)
-                .orElseThrow(() -> LocalServerException.invalid(Messages.quote(name) + " is not the name of a lab."));
+                .orElseThrow(() -> LocalServerException.invalid("invalid lab name " + Messages.quote(name)));
         return home.find(parsed)
-                .orElseThrow(() -> LocalServerException.invalid("There is no lab " + Messages.quote(name)
-                        + " on this machine; `stretchc lab status` lists all labs."));
+                .orElseThrow(() -> LocalServerException.invalid(
+                        "lab " + Messages.quote(name) + " not found\n\nList the labs with `stretchc lab status`."));
     }
 
     /**
@@ -51,13 +51,12 @@ public record LabCatalog(LabHome home) {
         List<LabState> running = labs.stream().filter(LabCatalog::isRunning).toList();
         List<LabState> candidates = running.isEmpty() ? labs : running;
         if (candidates.isEmpty()) {
-            throw LocalServerException.invalid(
-                    "There is no lab on this machine; `stretchc lab up topologies/stretch.yaml` starts one.");
+            throw LocalServerException.invalid("no lab found\n\nStart one with `stretchc lab up TOPOLOGY`.");
         }
         if (candidates.size() > 1) {
-            throw LocalServerException.invalid("There are several labs, "
+            throw LocalServerException.invalid("more than one lab found: "
                     + Messages.quoteAll(candidates.stream().map(LabState::name).toList())
-                    + "; choose one with `--lab`.");
+                    + "\n\nSelect one with `--lab NAME`.");
         }
         return candidates.get(0);
     }

@@ -50,7 +50,7 @@ public final class LabView {
     /** Renders a table of the servers of each lab. */
     public static String text(List<LabState> labs, Screen screen) {
         if (labs.isEmpty()) {
-            return "no lab on this machine\n";
+            return "No labs found.\n";
         }
         return labs.stream().map(lab -> text(lab, screen)).collect(Collectors.joining("\n"));
     }
@@ -58,14 +58,14 @@ public final class LabView {
     private static String text(LabState lab, Screen screen) {
         Map<LocalServer, ProcessHandle> running = Processes.findRunning(lab.servers());
         var text = new StringBuilder(Messages.format(
-                "lab %s: %s [server runs|servers run], made from %s", lab.name(), running.size(), lab.topology()));
+                "Lab %s: %s [server|servers] running, topology %s", lab.name(), running.size(), lab.topology()));
         text.append('\n');
         WanProfile distance = lab.distance();
         if (distance != null) {
-            text.append("distance between sites: " + distance.text() + "; clients: "
+            text.append("Network between sites: " + distance.text() + "\nRun clients with: "
                     + String.join(" ", lab.clientCommandPrefix()) + " COMMAND\n");
         }
-        TextTable table = screen.newTable().addRow("server", "role", "site", "version", "state", "pid", "address");
+        TextTable table = screen.newTable().addRow("SERVER", "ROLE", "SITE", "VERSION", "STATE", "PID", "ADDRESS");
         for (LocalServer server : listedServers(lab.servers(), running.keySet())) {
             ProcessHandle process = running.get(server);
             table.addRow(
@@ -78,7 +78,7 @@ public final class LabView {
                     server.host() + ":" + server.client());
         }
         text.append(table.render("  "));
-        describePartitions(lab, running.keySet()).forEach(line -> text.append("cut: " + line + "\n"));
+        describePartitions(lab, running.keySet()).forEach(line -> text.append("Partitioned: " + line + "\n"));
         return text.toString();
     }
 

@@ -140,7 +140,7 @@ public final class Readiness {
             }
             ClusterSnapshot snapshot = observation.snapshot;
             if (scope == Scope.STARTED_ONLY && snapshot != null && lacksMetaQuorum(snapshot)) {
-                console.say("  not waiting, because too few servers run for a meta leader");
+                console.say("Not waiting for the cluster: too few servers are running for a meta quorum.");
                 return;
             }
             checkStillRunning(servers);
@@ -153,10 +153,14 @@ public final class Readiness {
                 }
             }
             if (console.clock().now().isAfter(deadline)) {
-                throw LocalServerException.unreachable("Cluster " + Messages.quote(cluster.name())
-                        + " did not become ready in time. What did not come true: " + observation.unmetCondition
-                        + ". The lab keeps running. See `stretchc lab status` and `stretchc lab logs`, or end it with"
-                        + " `stretchc lab down`.");
+                throw LocalServerException.unreachable(Messages.format(
+                        """
+                    timed out waiting for cluster `%s`
+
+                    Last unmet condition: %s. The lab is still running.
+
+                    Check the server logs with `stretchc lab logs --lab %s`.""",
+                        cluster.name(), observation.unmetCondition, lab.state().name()));
             }
             console.pause(POLL_INTERVAL);
         }
@@ -173,7 +177,7 @@ public final class Readiness {
             ClusterSnapshot snapshot = live.observe(expected(cluster, servers), timeouts);
             return evaluate(snapshot, servers.stream().map(LocalServer::name).toList());
         } catch (QueryFault e) {
-            return new Observation(null, "a server takes connections", null);
+            return new Observation(null, "a server accepts connections", null);
         }
     }
 
@@ -209,9 +213,7 @@ public final class Readiness {
         if (!unreachableClusters.isEmpty()
                 && snapshot.cluster().equals(lab.state().backbone().name())) {
             return new Observation(
-                    snapshot,
-                    "the gateway to the cluster " + Messages.quoteAll(unreachableClusters) + " is open",
-                    null);
+                    snapshot, "the gateway to " + Messages.quoteAll(unreachableClusters) + " is connected", null);
         }
         var hasMetaLeader = new MetaCondition.MetaLeaderElected();
         if (!hasMetaLeader.holds(snapshot)) {
@@ -239,7 +241,7 @@ public final class Readiness {
                     || !hasReachableQuorum(stream, snapshot)) {
                 continue;
             }
-            String title = "the stream " + Messages.quote(stream.account() + "/" + stream.name());
+            String title = "stream " + Messages.quote(stream.account() + "/" + stream.name());
             if (stream.now().leader() == null) {
                 return title + " has a leader";
             }
@@ -248,7 +250,7 @@ public final class Readiness {
                     .map(Member::label)
                     .toList();
             if (!behind.isEmpty()) {
-                return title + " is current on " + Messages.quoteAll(behind);
+                return title + " has caught up on " + Messages.quoteAll(behind);
             }
         }
         return "";
@@ -268,9 +270,9 @@ public final class Readiness {
             if (!running.contains(server)) {
                 var log = new StringBuilder();
                 Lab.tailLog(server, LOG_LINES_IN_MESSAGE)
-                        .forEach(line -> log.append("\n  ").append(Messages.sanitizeSentence(line)));
+                        .forEach(line -> log.append('\n').append(Messages.sanitizeSentence(line)));
                 throw LocalServerException.unreachable(
-                        "Server " + Messages.quote(server.name()) + " ended. The last lines of its log:" + log);
+                        "server " + Messages.quote(server.name()) + " exited\n\nLast lines of its log:" + log);
             }
         }
     }
@@ -283,11 +285,10 @@ public final class Readiness {
                 .filter(name -> !snapshot.meta().hasMember(name))
                 .toList();
         if (!removed.isEmpty()) {
-            boolean single = removed.size() == 1;
-            throw LocalServerException.unreachable(
-                    Messages.quoteAll(removed) + (single ? " runs, but was" : " run, but were")
-                            + " removed from the meta group, probably by a recovery."
-                            + " `stretchc status` says how to bring " + (single ? "it" : "them") + " back.");
+            throw LocalServerException.unreachable(Messages.format("""
+                    %s [is|are] running, but no longer in the meta group
+
+                    A failover has probably removed [it|them]. Run `stretchc status` for the next step.""", removed));
         }
     }
 
@@ -296,9 +297,8 @@ public final class Readiness {
      * responses. It becomes a current peer only after a restart.
      */
     private void restart(List<LocalServer> servers, ServerName stalePeer) throws LocalServerException {
-        console.say("  restarting " + Messages.quote(stalePeer)
-                + ": it runs, but has not become a current member of the meta group. This can"
-                + " happen when the machine is busy.");
+        console.say("Restarting server " + Messages.quote(stalePeer)
+                + ": it has not caught up with the meta group. This can happen on a busy machine.");
         List<LocalServer> matching = servers.stream()
                 .filter(server -> server.name().equals(stalePeer))
                 .toList();

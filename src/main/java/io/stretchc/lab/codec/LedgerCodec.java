@@ -58,17 +58,17 @@ public final class LedgerCodec {
             if (index == null || !lines.isTruncated()) {
                 throw new LedgerException(
                         LedgerDefect.MALFORMED_LINE,
-                        "Line " + number + " is not a line that `stretchc lab load` writes: " + e.getMessage() + ".");
+                        "Line " + number + " is not a valid ledger entry: " + e.getMessage() + ".");
             }
             index.markTorn();
         } catch (LedgerException e) {
             throw new LedgerException(
                     e.defect(),
-                    "Line " + number + " contradicts the lines before it: " + e.getMessage()
-                            + ". A ledger must not be edited.");
+                    "Line " + number + " contradicts earlier lines: " + e.getMessage()
+                            + ". Use the unedited file that `stretchc lab load` wrote.");
         }
         if (index == null) {
-            throw new LedgerException(LedgerDefect.EMPTY, "It is empty.");
+            throw new LedgerException(LedgerDefect.EMPTY, "The file is empty.");
         }
         return index;
     }
@@ -76,10 +76,10 @@ public final class LedgerCodec {
     private static LedgerHeader header(String line) throws FormatException {
         ObjectNode fields = MAPPER.parseObject(line);
         if (!HEADER.equals(fields.path(ENTRY).asText())) {
-            throw new FormatException("a ledger begins with its header");
+            throw new FormatException("expected the header");
         }
         if (fields.path("format").intValue() != FORMAT) {
-            throw new FormatException("its format is " + fields.get("format") + ", and this stretchc reads " + FORMAT);
+            throw new FormatException("format " + fields.get("format") + " is not supported (expected " + FORMAT + ")");
         }
         return MAPPER.read(fields, LedgerHeader.class);
     }

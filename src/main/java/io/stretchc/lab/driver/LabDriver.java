@@ -52,7 +52,7 @@ public record LabDriver(
                 }
                 lab.start(List.of(server));
             }
-            return acted("started", action.server(), action.blank() ? " with an empty store" : "");
+            return acted("Started", action.server(), action.blank() ? " with an empty store" : "");
         });
     }
 
@@ -60,7 +60,7 @@ public record LabDriver(
     public Outcome stop(StopServer action) {
         return withServer(action.server(), action.role(), (lab, server) -> {
             Processes.kill(List.of(server));
-            return acted("stopped", action.server(), "");
+            return acted("Stopped", action.server(), "");
         });
     }
 
@@ -69,7 +69,7 @@ public record LabDriver(
         return withServer(action.server(), action.role(), (lab, server) -> {
             Processes.terminate(server);
             lab.start(List.of(server));
-            return acted("restarted", action.server(), "");
+            return acted("Restarted", action.server(), "");
         });
     }
 
@@ -82,12 +82,12 @@ public record LabDriver(
                 return failure;
             }
             lab.start(List.of(lab.changeVersion(server, action.to(), binary)));
-            return acted("restarted", action.server(), " with nats-server " + action.to());
+            return acted("Restarted", action.server(), " with nats-server " + action.to());
         });
     }
 
     private static Outcome acted(String verb, ServerName server, String detail) {
-        return new Outcome.Acted("the lab " + verb + " " + Messages.quote(server) + detail + ".");
+        return new Outcome.Acted(verb + " lab server " + Messages.quote(server) + detail + ".");
     }
 
     /** Applies an operation to the running process that matches the name and role, or else to the declared server. */
@@ -97,7 +97,7 @@ public record LabDriver(
                 lab -> Stream.concat(
                         lab.running().keySet().stream().filter(s -> s.matches(server, role)),
                         lab.state().servers().stream().filter(s -> s.role() == role)),
-                "The lab has no server " + Messages.quote(server) + "; start the lab again from the current topology.",
+                "The lab has no server " + Messages.quote(server) + ". Recreate the lab from the current topology.",
                 operation);
     }
 
@@ -106,7 +106,7 @@ public record LabDriver(
         return withOpenLab(
                 server,
                 lab -> lab.running().keySet().stream(),
-                "The lab is not running " + Messages.quote(server) + "." + remedy,
+                "Lab server " + Messages.quote(server) + " is not running." + remedy,
                 (lab, found) -> operation.apply(found));
     }
 
@@ -126,7 +126,7 @@ public record LabDriver(
                     .findFirst();
             return found.isEmpty() ? new Outcome.Failed(messageIfMissing) : operation.apply(lab, found.get());
         } catch (LocalServerException | IOException e) {
-            return new Outcome.Failed(String.valueOf(e.getMessage()));
+            return new Outcome.Failed(Messages.toOneLine(String.valueOf(e.getMessage())));
         }
     }
 }

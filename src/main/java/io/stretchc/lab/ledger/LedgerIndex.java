@@ -33,16 +33,16 @@ public final class LedgerIndex {
         List<String> streams =
                 header.streams().stream().map(LedgerHeader.Stream::name).toList();
         if (streams.stream().distinct().count() < streams.size()) {
-            throw new LedgerException(LedgerDefect.DUPLICATE_NAME, "a stream is named twice");
+            throw new LedgerException(LedgerDefect.DUPLICATE_NAME, "duplicate stream name");
         }
         for (LedgerHeader.Writer writer : header.writers()) {
             if (!streams.contains(writer.stream())) {
                 throw new LedgerException(
                         LedgerDefect.UNKNOWN_STREAM,
-                        "writer " + writer.id() + " has the unknown stream " + writer.stream());
+                        "writer " + writer.id() + " refers to unknown stream " + writer.stream());
             }
             if (writerIndexes.put(writer.id(), histories.size()) != null) {
-                throw new LedgerException(LedgerDefect.DUPLICATE_NAME, "the writer " + writer.id() + " is named twice");
+                throw new LedgerException(LedgerDefect.DUPLICATE_NAME, "duplicate writer " + writer.id());
             }
             histories.add(new WriterHistory(writer.id(), streams.indexOf(writer.stream())));
         }
@@ -68,14 +68,13 @@ public final class LedgerIndex {
     private void addSent(LedgerEntry.Sent sent) throws LedgerException {
         int writer = writerIndex(sent.writer());
         if (writer < 0) {
-            throw new LedgerException(
-                    LedgerDefect.UNKNOWN_WRITER, "there is no writer " + sent.writer() + " in the header");
+            throw new LedgerException(LedgerDefect.UNKNOWN_WRITER, "writer " + sent.writer() + " is not in the header");
         }
         WriterHistory history = histories.get(writer);
         if (sent instanceof LedgerEntry.Ack ack && !streamOf(history).equals(ack.stream())) {
             throw new LedgerException(
                     LedgerDefect.WRONG_STREAM,
-                    "writer " + ack.writer() + " does not send to the stream " + ack.stream());
+                    "writer " + ack.writer() + " does not publish to stream " + ack.stream());
         }
         history.add(sent);
     }
@@ -83,7 +82,7 @@ public final class LedgerIndex {
     private void addDelivery(LedgerEntry.Consumed delivery) throws LedgerException {
         if (header.streams().stream().noneMatch(stream -> stream.name().equals(delivery.stream()))) {
             throw new LedgerException(
-                    LedgerDefect.UNKNOWN_STREAM, "there is no stream " + delivery.stream() + " in the header");
+                    LedgerDefect.UNKNOWN_STREAM, "stream " + delivery.stream() + " is not in the header");
         }
         int writer = writerIndex(delivery.writer());
         if (writer >= 0 && streamOf(histories.get(writer)).equals(delivery.stream())) {

@@ -1,7 +1,6 @@
 package io.stretchc.lab.ledger;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Locale;
 
 /** Where a lost message is missing from its stream, in the order of the acks. */
 public enum LossPosition {
@@ -15,7 +14,12 @@ public enum LossPosition {
     @JsonProperty("postfix")
     POSTFIX;
 
+    /** Says where the messages are missing, such as {@code at the end of the stream}. */
     public String title() {
-        return name().toLowerCase(Locale.ROOT);
+        return switch (this) {
+            case PREFIX -> "at the start of the stream";
+            case MIDDLE -> "in the middle of the stream";
+            case POSTFIX -> "at the end of the stream";
+        };
     }
 }

@@ -108,9 +108,9 @@ public final class ReplicaContent {
             return "nothing";
         }
         if (message.isForeign()) {
-            return "a message of another sender";
+            return "a message from another publisher";
         }
-        return writerId(message).orElse("a stranger") + ":" + message.counter();
+        return writerId(message).orElse("unknown") + ":" + message.counter();
     }
 
     /** Returns the id of a message's writer; empty if it is not in the ledger's header. */

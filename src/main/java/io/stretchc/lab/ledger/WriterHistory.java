@@ -110,7 +110,8 @@ final class WriterHistory {
         if (!hasMessage(sent.counter())) {
             throw new LedgerException(
                     LedgerDefect.COUNTER_SKIPPED,
-                    "writer " + writer + " has no message " + sent.counter() + " yet, its last is " + size());
+                    "writer " + writer + " has not sent message " + sent.counter() + " yet (its last is " + size()
+                            + ")");
         }
         Message message = message(sent.counter());
         if (sent instanceof LedgerEntry.Attempt) {

@@ -73,7 +73,7 @@ public final class LedgerFile implements LedgerSink, AutoCloseable {
             channel.force(/* metaData= */ true);
         }
         if (out.checkError()) {
-            throw new IOException("not everything could be written");
+            throw new IOException("the write was incomplete");
         }
     }
 }

@@ -121,7 +121,7 @@ final class LoadWriter {
                         now, identity.id(), counter, stored.stream(), stored.sequence(), stored.duplicate()));
             } else {
                 ledger.add(new LedgerEntry.Refused(
-                        now, identity.id(), counter, "another stream took it: " + stored.stream()));
+                        now, identity.id(), counter, "stored in another stream: " + stored.stream()));
             }
             complete(counter);
             return;

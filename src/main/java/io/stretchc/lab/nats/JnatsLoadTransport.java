@@ -53,11 +53,11 @@ public record JnatsLoadTransport(
             if (!setup.createIfMissing()) {
                 throw new StretchcException(
                         StretchcException.Kind.UNREACHABLE,
-                        "There is no stream " + Messages.quote(setup.name()) + " in the account.");
+                        "stream " + Messages.quote(setup.name()) + " not found in the account");
             }
             StreamConfiguration wanted = configuration(setup);
             info = account.retry(
-                    "The stream " + Messages.quote(setup.name()),
+                    "Stream " + Messages.quote(setup.name()),
                     SETUP_TIMEOUT,
                     () -> account.management().addStream(wanted));
         }
@@ -65,8 +65,8 @@ public record JnatsLoadTransport(
         if (actual.getSubjects() == null || actual.getSubjects().isEmpty()) {
             throw new StretchcException(
                     StretchcException.Kind.UNREACHABLE,
-                    "The stream " + Messages.quote(setup.name())
-                            + " has no subjects, as a mirror, so a load cannot send to it.");
+                    "cannot publish to stream " + Messages.quote(setup.name())
+                            + ": it has no subjects\n\nIt may be a mirror. Pass another stream with `--stream`.");
         }
 
         boolean hasLimits = actual.getMaxMsgs() > 0
@@ -123,10 +123,11 @@ public record JnatsLoadTransport(
                 .ackPolicy(AckPolicy.Explicit)
                 .ackWait(ACK_WAIT)
                 .build();
-        return account.retry("The consumer of " + Messages.quote(stream), SETUP_TIMEOUT, () -> {
-            account.management().addOrUpdateConsumer(stream, durable);
-            return new JnatsSubscription(account, stream, consumer, account.subscribe(stream, consumer));
-        });
+        return account.retry(
+                "Consumer " + Messages.quote(consumer) + " of stream " + Messages.quote(stream), SETUP_TIMEOUT, () -> {
+                    account.management().addOrUpdateConsumer(stream, durable);
+                    return new JnatsSubscription(account, stream, consumer, account.subscribe(stream, consumer));
+                });
     }
 
     @Override

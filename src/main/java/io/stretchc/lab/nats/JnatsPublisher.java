@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection of one site's writers. While it is down, messages are refused at once instead of being buffered. */
 final class JnatsPublisher implements LoadTransport.Publisher {
-    private static final PublishResult NO_RESPONDERS = new PublishResult.Refused("nobody listens (503)");
+    private static final PublishResult NO_RESPONDERS = new PublishResult.Refused("no responders (503)");
     private final LoadSite site;
     private final LoadTransport.ConnectionListener listener;
     private final AtomicReference<@Nullable Connection> connection = new AtomicReference<>();
@@ -119,7 +119,7 @@ final class JnatsPublisher implements LoadTransport.Publisher {
         long sequence = ack.path("seq").asLong();
         if (ack.has("error")) {
             return new PublishResult.Refused(
-                    Messages.sanitize(ack.path("error").path("description").asText("an error")));
+                    Messages.sanitize(ack.path("error").path("description").asText("unknown error")));
         }
         return sequence > 0
                 ? new PublishResult.Stored(

@@ -22,6 +22,7 @@ import io.stretchc.nats.Connector;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -76,17 +77,16 @@ public record ReplicaReader(JetStreamClient account) implements AutoCloseable {
         try {
             info = account.findStream(stream.name(), timeout).orElse(null);
         } catch (QueryFault e) {
-            return unreadable(stream, null, e.getMessage());
+            return unreadable(stream, null, Messages.toOneLine(e.getMessage()));
         }
         if (info == null) {
-            return unreadable(
-                    stream, ReplicaContent.ofDeletedStream(ledger), "there is no stream of this name any more");
+            return unreadable(stream, ReplicaContent.ofDeletedStream(ledger), "the stream no longer exists");
         }
         ClusterInfo cluster = info.getClusterInfo();
         if (cluster != null
                 && cluster.getName() != null
                 && Objects.requireNonNullElse(cluster.getLeader(), "").isEmpty()) {
-            return unreadable(stream, null, "It has no leader.");
+            return unreadable(stream, null, "the stream has no leader");
         }
         return stream.kind() == StreamKind.QUEUE
                 ? readWorkQueue(ledger, stream, info)
@@ -117,11 +117,11 @@ public record ReplicaReader(JetStreamClient account) implements AutoCloseable {
                 }
                 account.management().deleteConsumer(stream.name(), consumer.getName());
             } catch (IOException | JetStreamApiException | IllegalStateException e) {
-                lastFailure = "; last attempt: " + e.getMessage();
+                lastFailure = "; last error: " + e.getMessage();
             }
         }
         String reason = lastFailure;
-        missing.replaceAll((server, state) -> "no consumer could read from this server (" + state + ")" + reason);
+        missing.replaceAll((server, state) -> "no consumer could read this replica (" + state + ")" + reason);
         ReplicaContent leaderContent = read.remove(leader);
         return new StreamReplicas(
                 stream.name(), leaderContent, List.copyOf(read.values()), missing, readAckFloors(stream));
@@ -186,7 +186,7 @@ public record ReplicaReader(JetStreamClient account) implements AutoCloseable {
         var content = new ReplicaContent(ledger, leader);
         var unread = new TreeMap<String, String>();
         followers(info)
-                .forEach(replica -> unread.put(replica.getName(), "a work queue can be read from its leader only"));
+                .forEach(replica -> unread.put(replica.getName(), "a work queue can only be read from its leader"));
         try {
             long sequence = 1;
             JsonNode message = nextMessage(stream.name(), sequence);
@@ -223,10 +223,10 @@ public record ReplicaReader(JetStreamClient account) implements AutoCloseable {
             } catch (InterruptedException e) {
                 throw Threads.restoreInterrupt(new IOException("interrupted", e));
             } catch (IllegalStateException e) {
-                throw new IOException("the connection broke", e);
+                throw new IOException("the connection was lost", e);
             }
         }
-        throw new IOException("the leader does not answer");
+        throw new IOException("the leader is unreachable");
     }
 
     private SortedMap<String, Long> readAckFloors(LedgerHeader.Stream stream) {

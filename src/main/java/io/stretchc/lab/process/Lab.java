@@ -10,6 +10,7 @@ import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.OwnerOnly;
+import io.stretchc.platform.text.Messages;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -101,9 +102,9 @@ public final class Lab implements Closeable {
             throws LocalServerException {
         Path directory = home.directory(spec.name());
         if (Processes.isAnyRunningBelow(directory)) {
-            throw LocalServerException.refused(
-                    "Servers of a former lab `" + spec.name() + "` still run, but its state is gone. End them with"
-                            + " `stretchc lab down --lab " + spec.name() + "`.");
+            throw LocalServerException.refused(Messages.format(
+                    "lab `%s` has running servers, but no state file\n\nRemove it with `stretchc lab down --lab %s`.",
+                    spec.name(), spec.name()));
         }
         String network = null;
         try {
@@ -171,7 +172,7 @@ public final class Lab implements Closeable {
         try {
             Files.writeString(copy, text);
         } catch (IOException e) {
-            throw LocalServerException.unreachable(copy + " cannot be written. Check the space on the disk.");
+            throw LocalServerException.unreachable("cannot write " + copy + "\n\nCheck the free disk space.");
         }
         Map<LocalServer, ProcessHandle> running = running();
         saveState(state.withServers(state.servers().stream()
@@ -194,7 +195,8 @@ public final class Lab implements Closeable {
                 return network;
             }
         }
-        throw LocalServerException.refused("All 256 networks for labs are taken. End a lab with `stretchc lab down`.");
+        throw LocalServerException.refused(
+                "all " + MAX_NETWORKS + " lab networks are in use\n\nRemove a lab with `stretchc lab down`.");
     }
 
     private static boolean isDeclared(LocalServer server, ResolvedTopology topology) {
@@ -207,27 +209,29 @@ public final class Lab implements Closeable {
     private static void checkSameContent(LabState existing, LabState wanted, LabSpec spec) throws LocalServerException {
         String difference;
         if (!existing.digest().equals(wanted.digest())) {
-            difference = "its configurations differ";
+            difference = "different server configurations";
         } else if (!existing.servers().equals(wanted.servers())) {
-            difference = "its servers run other versions";
+            difference = "different server versions";
         } else if (!Objects.equals(existing.distance(), wanted.distance())
                 || spec.useNamespaces() != (existing.network() != null)) {
-            difference = "its sites are another distance apart";
+            difference = "different network settings";
         } else {
             return;
         }
-        throw LocalServerException.refused("A lab `" + existing.name() + "` exists already, made from "
-                + existing.topology() + ", and " + difference + ". End it with `stretchc lab down --lab "
-                + existing.name()
-                + "`, or name this one differently with `--name`.");
+        throw LocalServerException.refused(
+                Messages.format("""
+                    lab `%s` already exists, with %s
+
+                    It was created from %s. To start a second lab, pass `--name`. To replace it, first run
+                    `stretchc lab down --lab %s`.""", existing.name(), difference, existing.topology(), existing.name()));
     }
 
     /** Locks an existing lab in order to change it. */
     public static Lab open(LabHome home, LabName name, Map<String, String> environment) throws LocalServerException {
         Closeable lock = home.lock(name);
         try {
-            LabState state = home.find(name)
-                    .orElseThrow(() -> LocalServerException.invalid("There is no lab `" + name + "` on this machine."));
+            LabState state =
+                    home.find(name).orElseThrow(() -> LocalServerException.invalid("lab `" + name + "` not found"));
             return new Lab(home, environment, lock, state);
         } catch (LocalServerException e) {
             releaseLock(lock);
@@ -251,7 +255,7 @@ public final class Lab implements Closeable {
             Files.createDirectories(home.directory(state.name()).resolve("stores"));
         } catch (IOException e) {
             throw LocalServerException.unreachable(
-                    "The configurations cannot be written to " + configuration + ". Check the space on the disk.");
+                    "cannot write the configurations to " + configuration + "\n\nCheck the free disk space.");
         }
     }
 
@@ -269,7 +273,7 @@ public final class Lab implements Closeable {
                 }
                 Files.writeString(file, "nkey: \"" + key.seed() + "\"\n", StandardOpenOption.TRUNCATE_EXISTING);
             } catch (IOException e) {
-                throw LocalServerException.unreachable(file + " cannot be written.");
+                throw LocalServerException.unreachable("cannot write " + file);
             }
         }
     }
@@ -315,12 +319,16 @@ public final class Lab implements Closeable {
     private static void checkNameFree(LocalServer server, Collection<LocalServer> running) throws LocalServerException {
         for (LocalServer other : running) {
             if (other.name().equals(server.name()) && other.cluster().equals(server.cluster())) {
-                throw LocalServerException.refused(
+                throw LocalServerException.refused(Messages.format(
+                        """
+                    cannot start `%s`: the %s with that name is running
+
+                    The meta group would treat both as the same peer. %s""",
+                        server.name(),
+                        other.role().title(),
                         other.role() == Role.SERVER
-                                ? "`" + server.name() + "` runs, and the meta group would take both for one member."
-                                : "A " + other.role().title() + " runs under the name `" + server.name()
-                                        + "`, and the meta group would take both for one member. `stretchc plan` says"
-                                        + " how `" + server.name() + "` comes back.");
+                                ? "Stop it first with `stretchc lab kill " + server.name() + "`."
+                                : "Run `stretchc status` for the next step."));
             }
         }
     }
@@ -345,20 +353,22 @@ public final class Lab implements Closeable {
             throws LocalServerException {
         for (LocalServer other : running) {
             if (!Collections.disjoint(other.ports(), server.ports())) {
-                throw LocalServerException.refused(
+                throw LocalServerException.refused(Messages.format(
+                        "cannot start `%s`: %s `%s` is using its ports\n\n%s",
+                        server.name(),
+                        other.role().title(),
+                        other.name(),
                         other.role() == Role.REPLACEMENT
-                                ? "`" + other.name() + "` runs in the place of `" + server.name()
-                                        + "`, and uses its ports: keep `" + server.name() + "` off."
-                                : "The " + other.role().title() + " `" + other.name() + "` runs and uses the ports of `"
-                                        + server.name() + "`: kill it first.");
+                                ? "Leave the replaced server stopped."
+                                : "Stop it first with `stretchc lab kill " + other.name() + "`."));
             }
         }
         for (int port : server.ports()) {
             if (isPortInUse(server.host(), port)) {
-                throw LocalServerException.refused(
-                        "Port " + port + " of `" + server.name() + "` is used by another program on this machine. End"
-                                + " that program, or make the lab with `--ports"
-                                + " 14000`, which uses ports from 14000 up.");
+                throw LocalServerException.refused(Messages.format("""
+                    cannot start `%s`: port %s is in use
+
+                    Stop the program that uses it, or create the lab on other ports with `--ports 14000`.""", server.name(), port));
             }
         }
     }
@@ -433,9 +443,11 @@ public final class Lab implements Closeable {
         Set<LocalServer> running = Processes.findRunning(servers).keySet();
         if (!running.isEmpty()) {
             LocalServer server = running.iterator().next();
-            throw LocalServerException.refused("Server `" + server.name()
-                    + "` runs, and until it is stopped, its store and its release stay. Run `stretchc lab kill "
-                    + server.name() + "` first.");
+            throw LocalServerException.refused(Messages.format("""
+                    server `%s` is running
+
+                    Its store and version can only change while it is stopped. Run `stretchc lab kill %s`
+                    first.""", server.name(), server.name()));
         }
     }
 
@@ -451,7 +463,7 @@ public final class Lab implements Closeable {
             for (LocalServer peer : otherSide) {
                 if (server.equals(peer)) {
                     throw LocalServerException.invalid(
-                            "Server `" + server.name() + "` cannot be on both sides of a cut.");
+                            "server `" + server.name() + "` cannot be on both sides of a partition");
                 }
                 cuts.add(List.of(server.label(), peer.label()));
             }
@@ -478,9 +490,10 @@ public final class Lab implements Closeable {
     private Namespaces network() throws LocalServerException {
         String network = state.network();
         if (network == null) {
-            throw LocalServerException.refused(
-                    "The servers of this lab share the loopback interface, which cannot be cut. Make the lab with"
-                            + " `stretchc lab up TOPOLOGY --netns`, as root on Linux.");
+            throw LocalServerException.refused("""
+                    this lab cannot be partitioned: its servers share the loopback interface
+
+                    Recreate it with `stretchc lab up TOPOLOGY --netns`, as root on Linux.""");
         }
         return new Namespaces(network, state.distance());
     }
@@ -495,10 +508,10 @@ public final class Lab implements Closeable {
         return server.withVersion(version, binary);
     }
 
-    private static boolean isStandbyInSameSite(LocalServer reserve, LocalServer server) {
-        return reserve.role() != Role.SERVER
-                && reserve.cluster().equals(server.cluster())
-                && Objects.equals(reserve.site(), server.site());
+    private static boolean isStandbyInSameSite(LocalServer standby, LocalServer server) {
+        return standby.role() != Role.SERVER
+                && standby.cluster().equals(server.cluster())
+                && Objects.equals(standby.site(), server.site());
     }
 
     private void saveState(LabState newState) throws LocalServerException {

@@ -26,7 +26,7 @@ public record LabHome(Path labs) {
         return Directories.findOwn(environment, "STRETCHC_STATE", "XDG_STATE_HOME", ".local/state")
                 .map(d -> new LabHome(d.resolve("lab")))
                 .orElseThrow(() -> LocalServerException.invalid(
-                        "The state of labs has no directory. Set STRETCHC_STATE to a directory, or set HOME."));
+                        "cannot determine the directory for labs\n\nSet STRETCHC_STATE or HOME."));
     }
 
     Path directory(LabName name) {
@@ -51,7 +51,7 @@ public record LabHome(Path labs) {
         return readAll(new ArrayList<>());
     }
 
-    /** Returns the problems of labs whose state cannot be read or is missing, one sentence each. */
+    /** Returns the problems of labs whose state cannot be read or is missing, one message each. */
     public List<String> findProblems() throws LocalServerException {
         var problems = new ArrayList<String>();
         readAll(problems);
@@ -66,8 +66,8 @@ public record LabHome(Path labs) {
                 if (state.isPresent()) {
                     all.add(state.get());
                 } else {
-                    problems.add("The lab `" + name + "` has a directory but no state. `stretchc lab down --lab " + name
-                            + "` ends its processes.");
+                    problems.add("lab `" + name + "` has no state file. Remove it with `stretchc lab down --lab " + name
+                            + "`.");
                 }
             } catch (LocalServerException e) {
                 problems.add(e.getMessage());
@@ -107,7 +107,7 @@ public record LabHome(Path labs) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw LocalServerException.unreachable("The directory of the labs, " + labs + ", cannot be read.");
+            throw LocalServerException.unreachable("cannot read the lab directory " + labs);
         }
     }
 
@@ -120,8 +120,8 @@ public record LabHome(Path labs) {
                 Files.createDirectory(directory, OwnerOnly.directory());
             }
         } catch (IOException e) {
-            throw LocalServerException.unreachable("The directory of the lab cannot be created in " + labs
-                    + ". Check its permissions, or set STRETCHC_STATE to another directory.");
+            throw LocalServerException.unreachable("cannot create the lab's directory in " + labs
+                    + "\n\nCheck its permissions, or set STRETCHC_STATE to another directory.");
         }
     }
 
@@ -136,7 +136,7 @@ public record LabHome(Path labs) {
             AtomicFile.delete(directory);
         } catch (IOException | UncheckedIOException e) {
             throw LocalServerException.unreachable(
-                    directory + " cannot be deleted completely. Check who owns the files that are left in it.");
+                    "cannot delete " + directory + "\n\nCheck the owner and permissions of the remaining files.");
         }
     }
 
@@ -149,11 +149,10 @@ public record LabHome(Path labs) {
         create(name);
         try {
             return OwnerOnly.tryLock(labs.resolve(name.text() + ".lock"))
-                    .orElseThrow(() -> LocalServerException.refused(
-                            "Another command is changing the lab `" + name + "`. Wait until it has ended."));
+                    .orElseThrow(() -> LocalServerException.refused("lab `" + name
+                            + "` is locked by another command\n\nTry again when that command has finished."));
         } catch (IOException e) {
-            throw LocalServerException.unreachable(
-                    "The lab cannot be locked in " + labs + ". Check the permissions of the directory.");
+            throw LocalServerException.unreachable("cannot lock the lab\n\nCheck the permissions of " + labs + ".");
         }
     }
 }

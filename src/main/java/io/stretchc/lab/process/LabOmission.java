@@ -3,22 +3,22 @@ package io.stretchc.lab.process;
 /** A part of a topology that its lab leaves out. */
 enum LabOmission {
     /** TLS of clients, and of routes without local certificates. */
-    TLS("TLS is left out, except for routes whose certificates are here and valid for 127.0.0.1."),
+    TLS("TLS is disabled in the lab, except for routes with local certificates that are valid for 127.0.0.1."),
     /** All gateways of a lab in network namespaces. */
-    GATEWAYS_IN_NAMESPACES("Gateways are left out: they do not lead out of `--netns`."),
+    GATEWAYS_IN_NAMESPACES("Gateways are disabled in the lab: they do not work with `--netns`."),
     /** Gateways with TLS or to other machines. */
-    REMOTE_GATEWAYS("Gateways are left out: only those without TLS to addresses of this machine, as to another lab,"
-            + " are part of a lab."),
+    REMOTE_GATEWAYS("Gateways are disabled in the lab: it supports only gateways to local addresses without TLS."),
     /** The operator and its resolver. */
-    OPERATOR("The operator and its resolver are left out: the accounts with streams log in with a password."),
+    OPERATOR(
+            "The NATS operator and its resolver are disabled in the lab: accounts with streams use passwords instead."),
     /** The extra setting {@code authorization}. */
-    AUTHORIZATION("`authorization` is left out: the lab has logins of its own."),
+    AUTHORIZATION("`authorization` is ignored in the lab, which generates its own credentials."),
     /** The extra setting {@code mqtt}. */
-    MQTT("MQTT is left out: all servers run on one machine, and would listen on the same port."),
+    MQTT("MQTT is disabled in the lab: all servers would listen on the same port."),
     /** The credentials of routes. */
-    ROUTE_LOGIN("The login of routes is left out: the lab listens on this machine only."),
+    ROUTE_LOGIN("Route authorization is disabled in the lab, which listens only on local addresses."),
     /** Leaf connections to other clusters. */
-    LEAF_REMOTES("Leaf connections to other clusters are left out: those are not part of the lab.");
+    LEAF_REMOTES("Leaf node connections to external clusters are disabled in the lab.");
 
     private final String note;
 

@@ -150,11 +150,11 @@ public record LabSpec(
         }
         try {
             Layout declared = Layout.withDeclaredPorts(clusters);
-            notes.add("All servers listen on 127.0.0.1, with the ports of the topology.");
+            notes.add("All servers listen on 127.0.0.1, on the topology's ports.");
             return declared;
         } catch (LocalServerException e) {
-            notes.add("All servers listen on 127.0.0.1, with ports from " + FALLBACK_FIRST_PORT
-                    + " up: the topology's own ports would clash on one machine.");
+            notes.add("All servers listen on 127.0.0.1, on ports from " + FALLBACK_FIRST_PORT
+                    + ", because the topology's ports would conflict on one machine.");
             return Layout.withPortsFrom(FALLBACK_FIRST_PORT, clusters);
         }
     }
@@ -182,7 +182,7 @@ public record LabSpec(
                     List.copyOf(server.ports().byPurpose().values()),
                     networking == Networking.NAMESPACES ? Namespaces.namespaceOf(server.host()) : null);
         } catch (IOException e) {
-            throw LocalServerException.unreachable("The binary " + binary.executable() + " is gone.");
+            throw LocalServerException.unreachable("nats-server binary " + binary.executable() + " not found");
         }
     }
 

@@ -7,6 +7,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.Ports;
+import io.stretchc.platform.text.Messages;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -91,10 +92,11 @@ record Layout(Map<String, Endpoint> endpoints) {
             for (int port : new TreeSet<>(server.ports().byPurpose().values())) {
                 String other = serverByPort.put(port, server.name().text());
                 if (other != null) {
-                    throw LocalServerException.invalid(
-                            "Servers `" + other + "` and `" + server.name() + "` both have port " + port
-                                    + ", which works on separate machines but not in a lab on this one. Pass `--ports 14000` to"
-                                    + " use ports from 14000 up, or `--netns` for separate networks.");
+                    throw LocalServerException.invalid(Messages.format("""
+                    servers `%s` and `%s` both use port %s
+
+                    In a lab, they run on the same machine. Pass `--ports 14000` to assign consecutive
+                    ports.""", other, server.name(), port));
                 }
             }
         }
@@ -117,7 +119,8 @@ record Layout(Map<String, Endpoint> endpoints) {
         Layout layout =
                 assign(clusters, (path, server) -> new Endpoint(network + hosts.incrementAndGet(), server.ports()));
         if (hosts.get() > MAX_HOSTS) {
-            throw LocalServerException.invalid(hosts + " servers do not fit into one network of " + MAX_HOSTS + ".");
+            throw LocalServerException.invalid(
+                    "--netns supports at most " + MAX_HOSTS + " servers, but the topology has " + hosts);
         }
         return layout;
     }
@@ -207,8 +210,8 @@ record Layout(Map<String, Endpoint> endpoints) {
 
     private static void checkPortRange(int firstPort, int nextFreePort) throws LocalServerException {
         if (nextFreePort > MAX_PORT) {
-            throw LocalServerException.invalid("From port " + firstPort
-                    + " up there are not enough ports for all servers. Begin with a lower port.");
+            throw LocalServerException.invalid(
+                    "not enough ports above " + firstPort + " for all servers\n\nPass a lower port to `--ports`.");
         }
     }
 

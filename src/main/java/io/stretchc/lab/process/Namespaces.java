@@ -254,9 +254,10 @@ final class Namespaces {
         ProcessResult result = run(command, values);
         if (!result.isSuccess()) {
             throw LocalServerException.refused(
-                    "The networks of the lab cannot be created on this machine (`" + command.formatted(values) + "`: "
-                            + result.failureReason() + "). Network namespaces need Linux, iproute2 and the right to"
-                            + " administer networks, which root has. Leave out `--netns` to make a lab that"
+                    "cannot create the lab's network\n\n`" + command.formatted(values) + "` failed: "
+                            + result.failureReason()
+                            + "\n\n"
+                            + "`--netns` needs Linux, iproute2 and root. Without `--netns`, the lab works but"
                             + " cannot be partitioned.");
         }
     }

@@ -48,8 +48,7 @@ public record ServerSelector(LabState state) {
                 .filter(s -> s.name().text().equals(name))
                 .findFirst()
                 .orElseThrow(() -> LocalServerException.invalid(Messages.format(
-                        "The topology has no %s `%s`; it %s.",
-                        role.title(), name, all.isEmpty() ? "declares none" : "has " + Messages.quoteAll(names))));
+                        "the topology has no %s `%s`\n\nDeclared %ss: %s.", role.title(), name, role.title(), names)));
     }
 
     private List<LocalServer> filter(Predicate<LocalServer> predicate) {
@@ -62,7 +61,7 @@ public record ServerSelector(LabState state) {
                 .filter(name -> !name.isEmpty())
                 .toList();
         if (names.isEmpty()) {
-            throw LocalServerException.invalid("No server or site was given.");
+            throw LocalServerException.invalid("missing server or site");
         }
         return names;
     }
@@ -73,7 +72,8 @@ public record ServerSelector(LabState state) {
         List<LocalServer> bySite =
                 filter(server -> server.site() != null && server.site().text().equals(name));
         if (!byName.isEmpty() && !bySite.isEmpty()) {
-            throw LocalServerException.invalid("`" + name + "` is both a server and a site. Name the servers instead.");
+            throw LocalServerException.invalid(
+                    Messages.quote(name) + " is both a server and a site\n\nList the servers by name instead.");
         }
         List<LocalServer> byCluster = filter(server -> server.cluster().equals(name));
         return Stream.of(byName, bySite, byCluster)
@@ -86,6 +86,6 @@ public record ServerSelector(LabState state) {
         var known = new TreeSet<String>();
         state.servers().forEach(s -> known.addAll(List.of(s.location(), s.name().text())));
         return LocalServerException.invalid(
-                Messages.format("The lab `%s` has no server or site `%s`; it has %s.", state.name(), name, known));
+                Messages.format("lab `%s` has no server or site `%s`\n\nValid names: %s.", state.name(), name, known));
     }
 }

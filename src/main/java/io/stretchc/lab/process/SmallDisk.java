@@ -80,9 +80,8 @@ final class SmallDisk {
         ProcessResult result = ProcessRunner.run(
                 SCRIPT_TIMEOUT, "sh", "-c", script, "sh", store.toString(), Integer.toString(FREE_KB), DEVICE_NAME);
         if (!result.isSuccess()) {
-            throw LocalServerException.unreachable(
-                    "The store " + store + " cannot be moved to another disk (" + result.failureReason()
-                            + "). Mounting a disk needs Linux and the right to mount, which root has.");
+            throw LocalServerException.unreachable("cannot move the store " + store + " to another disk\n\nCause: "
+                    + result.failureReason() + "\n\nMounting a disk needs Linux and root.");
         }
     }
 }

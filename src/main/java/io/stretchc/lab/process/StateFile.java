@@ -47,15 +47,15 @@ record StateFile(Path file) {
         } catch (FormatException e) {
             throw unusable(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw unusable("the file cannot be read");
+            throw unusable("I/O error");
         }
     }
 
     private LocalServerException unusable(String reason) {
-        return LocalServerException.refused(
-                "The state of the lab, " + file + ", is not usable: " + reason + ". `stretchc lab down --lab "
-                        + Objects.requireNonNull(file.getParent()).getFileName()
-                        + "` ends its processes and deletes it.");
+        return LocalServerException.refused("cannot read the lab state " + file + ": " + reason
+                + "\n\nRemove the lab with `stretchc lab down --lab "
+                + Objects.requireNonNull(file.getParent()).getFileName()
+                + "`.");
     }
 
     void write(LabState state) throws LocalServerException {
@@ -65,8 +65,8 @@ record StateFile(Path file) {
             Files.writeString(Files.createFile(fresh, OwnerOnly.file()), JsonResult.lines(tree(state)));
             AtomicFile.replace(fresh, file);
         } catch (IOException e) {
-            throw LocalServerException.unreachable("The state of the lab cannot be written to " + file
-                    + ". Check the space on the disk and the" + " permissions of the directory.");
+            throw LocalServerException.unreachable("cannot write the lab state " + file
+                    + "\n\nCheck the free disk space and the directory's permissions.");
         }
     }
 
@@ -88,14 +88,14 @@ record StateFile(Path file) {
 
     private static LabState state(ObjectNode tree) throws FormatException {
         if (tree.path("format").intValue() != FORMAT) {
-            throw new FormatException("its format is not " + FORMAT);
+            throw new FormatException("unsupported format (expected " + FORMAT + ")");
         }
         renameRoles(tree, Role::directory, WireNames::of);
         LabState state = MAPPER.read(tree, LabState.class);
         if (state.clusters().isEmpty()
                 || LabName.parse(state.name().text()).isEmpty()
                 || state.partitions().stream().anyMatch(c -> c.size() != 2)) {
-            throw new FormatException("it has no cluster, no valid name, or a cut that is not between two servers");
+            throw new FormatException("its clusters, name or partitions are invalid");
         }
         return state;
     }

@@ -60,7 +60,7 @@ record WanLink(String name) {
             directory = Files.createTempDirectory("stretchc");
         } catch (IOException e) {
             throw LocalServerException.unreachable(
-                    "No temporary directory can be created. Check the space and the permissions of "
+                    "cannot create a temporary directory\n\nCheck the free space and the permissions of "
                             + System.getProperty("java.io.tmpdir") + ".");
         }
         try {
@@ -79,12 +79,10 @@ record WanLink(String name) {
     private static void startVdeProcess(String command, Object... values) throws LocalServerException {
         ProcessResult result = Namespaces.run(command, values);
         if (!result.isSuccess()) {
-            throw LocalServerException.refused(
-                    "The sites of the lab cannot be put apart: the kernel of this machine has no netem, and `"
-                            + command.split(" ", 2)[0] + "`, which is used instead, did not start ("
-                            + result.failureReason()
-                            + "). Install the Debian packages vde-switch and vde-wirefilter, or leave out `--delay`,"
-                            + " `--jitter` and `--loss`.");
+            throw LocalServerException.refused("cannot simulate latency or packet loss between sites\n\n"
+                    + "The kernel has no netem, and the fallback `"
+                    + command.split(" ", 2)[0] + "` did not start: " + result.failureReason()
+                    + "\n\nInstall the Debian packages vde-switch and vde-wirefilter.");
         }
     }
 

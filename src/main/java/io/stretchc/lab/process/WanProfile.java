@@ -24,13 +24,13 @@ public record WanProfile(
     public static WanProfile of(Duration delay, Duration jitter, double loss) throws LocalServerException {
         if (delay.compareTo(MAX_DELAY) > 0 || !delay.equals(Duration.ofMillis(delay.toMillis()))) {
             throw LocalServerException.invalid(
-                    "--delay must be whole milliseconds, at most " + formatMillis(MAX_DELAY) + ".");
+                    "--delay must be a multiple of 1ms, and at most " + formatMillis(MAX_DELAY));
         }
         if (jitter.compareTo(delay) > 0 || !jitter.equals(Duration.ofMillis(jitter.toMillis()))) {
-            throw LocalServerException.invalid("--jitter must be whole milliseconds, at most as many as --delay.");
+            throw LocalServerException.invalid("--jitter must be a multiple of 1ms, and must not exceed --delay");
         }
         if (!(loss >= 0 && loss <= MAX_LOSS_PERCENT)) {
-            throw LocalServerException.invalid("--loss must be from 0% to " + formatNumber(MAX_LOSS_PERCENT) + "%.");
+            throw LocalServerException.invalid("--loss must be between 0% and " + formatNumber(MAX_LOSS_PERCENT) + "%");
         }
         return new WanProfile(delay, jitter, loss);
     }
@@ -55,8 +55,8 @@ public record WanProfile(
 
     /** Describes the profile for {@code lab status}. */
     public String text() {
-        return formatMillis(delay) + " each way, " + formatMillis(jitter) + " more or less; " + lossText()
-                + "% of the packets are lost";
+        return formatMillis(delay) + " one-way latency, " + formatMillis(jitter) + " jitter, " + lossText()
+                + "% packet loss";
     }
 
     /** Returns the options of {@code lab up} that create this profile. */

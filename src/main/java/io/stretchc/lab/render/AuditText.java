@@ -7,6 +7,7 @@ import io.stretchc.lab.ledger.Interval;
 import io.stretchc.lab.ledger.Intervals;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.StreamAudit;
+import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
@@ -26,21 +27,21 @@ public final class AuditText {
 
     public static String of(AuditReport report, Screen screen) {
         var text = new TextLines();
-        if (report.isLoadAbsent()) {
-            text.addLine("""
-                    No message of the load `%s` is in any of its streams: perhaps this is another cluster or account.
-                    """, report.header().run());
-        }
         text.addLine("%s", describeVerdict(report));
+        if (report.isLoadAbsent()) {
+            text.addLine(
+                    "No stream has any message of run `%s`. Check that this is the right cluster and account.",
+                    report.header().run());
+        }
         if (!report.ledgerComplete()) {
-            String within = report.ledgerTorn() ? ", within its last line" : "";
-            text.addLine("The ledger is cut off%s: messages sent after its last line are not in the figures.", within);
+            String within = report.ledgerTorn() ? " in the middle of a line" : "";
+            text.addLine("The ledger is truncated%s. Messages published after that are not audited.", within);
         }
         text.add("\n" + table(report, screen));
         for (StreamAudit stream : report.streams()) {
             List<String> findings = findings(stream);
             if (!findings.isEmpty()) {
-                text.add("\n" + Messages.sanitize(stream.stream().name()) + " (" + describeReplicas(stream) + ")\n");
+                text.add("\n" + label(report, stream) + "\n  " + describeReplicas(stream) + "\n");
                 findings.forEach(finding -> text.add("  " + finding + "\n"));
             }
         }
@@ -53,7 +54,7 @@ public final class AuditText {
         }
         for (LedgerEntry.Connected connection : remoteConnections) {
             text.addLine(
-                    "At %s the writers of `%s` connected to `%s` in another site",
+                    "At %s, publishers in site `%s` connected to server `%s` in another site.",
                     Messages.formatSeconds(connection.at()), connection.site(), connection.server());
         }
         return screen.wrapLines(text.toString());
@@ -62,20 +63,20 @@ public final class AuditText {
     private static String table(AuditReport report, Screen screen) {
         TextTable table = screen.newTable()
                 .addRow(
-                        "stream",
-                        "sent",
-                        "acked",
-                        "read",
-                        "lost",
-                        "twice",
-                        "recovered",
-                        "unknown",
-                        "refusals",
-                        "no ack for");
+                        "STREAM",
+                        "SENT",
+                        "ACKED",
+                        "FOUND",
+                        "LOST",
+                        "DUPS",
+                        "FOUND UNACKED",
+                        "UNKNOWN",
+                        "REJECTED",
+                        "OUTAGE");
         for (StreamAudit stream : report.streams()) {
             StreamAudit.Counts counts = stream.counts();
             table.addRow(
-                    Messages.sanitize(stream.stream().name()),
+                    label(report, stream),
                     Long.toString(counts.messages()),
                     Long.toString(counts.acked()),
                     ifLeaderWasRead(stream, counts.ok() + counts.overwritten()),
@@ -93,21 +94,25 @@ public final class AuditText {
         return stream.leader() == null ? "?" : Long.toString(count);
     }
 
+    private static String label(AuditReport report, StreamAudit stream) {
+        return Messages.sanitize(
+                StreamLabel.of(report.header().account(), stream.stream().name()));
+    }
+
     private static String describeVerdict(AuditReport report) {
         return switch (report.verdict()) {
             case PASSED ->
                 report.undeterminedMessages() > 0
-                        ? "0 acknowledged messages are known to be lost; the fate of " + report.undeterminedMessages()
-                                + " is unknown."
-                        : "0 acknowledged messages are lost; every promise was kept.";
-            case INCONCLUSIVE -> "0 acknowledged messages are known to be lost, but not every stream could be read.";
+                        ? Messages.format(
+                                "PASS: no message loss found; %s acknowledged [message|messages] could not be checked.",
+                                report.undeterminedMessages())
+                        : "PASS: no acknowledged messages were lost.";
+            case INCONCLUSIVE -> "INCONCLUSIVE: no message loss found, but some streams could not be read.";
             case VIOLATED ->
                 report.lostMessages() == 0
-                        ? "0 acknowledged messages are lost, but a promise was broken: " + describeViolations(report)
-                                + "."
+                        ? "FAIL: " + describeViolations(report) + ". No acknowledged messages were lost."
                         : Messages.format(
-                                "%s acknowledged [message is|messages are] lost; a promise was broken.",
-                                report.lostMessages());
+                                "FAIL: %s acknowledged [message was|messages were] lost.", report.lostMessages());
         };
     }
 
@@ -123,16 +128,16 @@ public final class AuditText {
         long unexpected = sum(report, stream -> stream.unexpected().messages());
         var parts = new StringJoiner(", ");
         if (duplicated > 0) {
-            parts.add(Messages.format("%s [message|messages] stored twice", duplicated));
+            parts.add(Messages.format("%s duplicated [message|messages]", duplicated));
         }
         if (diverged > 0) {
-            parts.add(Messages.format("%s [replica differs from its|replicas differ from their] leader", diverged));
+            parts.add(Messages.format("%s diverged [replica|replicas]", diverged));
         }
         if (regressions > 0) {
-            parts.add(Messages.format("%s ack [floor|floors] went back", regressions));
+            parts.add(Messages.format("%s ack floor [regression|regressions]", regressions));
         }
         if (unexpected > 0) {
-            parts.add(Messages.format("%s [message|messages] unknown to the ledger", unexpected));
+            parts.add(Messages.format("%s unexpected [message|messages]", unexpected));
         }
         return parts.toString();
     }
@@ -144,40 +149,44 @@ public final class AuditText {
     private static List<String> findings(StreamAudit stream) {
         var findings = new ArrayList<String>();
         addLosses(findings, stream);
-        addIntervals(findings, "stored twice", stream.duplicated());
-        addIntervals(findings, "unexpected, not in the ledger", stream.unexpected());
+        addIntervals(findings, "Duplicated", stream.duplicated());
+        addIntervals(findings, "Not in the ledger", stream.unexpected());
         addReplicaDifferences(findings, stream);
         addAckFloorRegressions(findings, stream.ackFloorRegressions());
         addRemarks(findings, stream);
         stream.unread()
-                .forEach((server, reason) ->
-                        findings.add(Messages.format("not read: `%s`: %s", server, Messages.sanitizeSentence(reason))));
+                .forEach((server, reason) -> findings.add(
+                        Messages.format("Could not read `%s`: %s", server, Messages.sanitizeSentence(reason))));
         return findings;
     }
 
     private static void addLosses(List<String> findings, StreamAudit stream) {
-        stream.lost().forEach((position, lost) -> addIntervals(findings, "lost, " + position.title(), lost));
+        stream.lost().forEach((position, lost) -> addIntervals(findings, "Lost " + position.title(), lost));
         if (stream.lostMessages() > 0) {
-            findings.add(Messages.format("""
-                    RPO: %s messages, %s (from the sending of the first lost message to the ack of the last)
-                    """, stream.lostMessages(), Messages.formatSeconds(stream.rpoNanos())));
+            findings.add(Messages.format(
+                    "RPO: %s, %s [message|messages]",
+                    Messages.formatSeconds(stream.rpoNanos()), stream.lostMessages()));
         }
         stream.lostButHeld()
                 .forEach((server, count) ->
-                        findings.add(Messages.format("`%s` still has %s of the lost messages", server, count)));
+                        findings.add(Messages.format("Replica `%s` still has %s of the lost messages", server, count)));
     }
 
     private static void addReplicaDifferences(List<String> findings, StreamAudit stream) {
         for (Divergence divergence : stream.divergences()) {
-            String first = "the leader has " + Messages.sanitize(divergence.atLeader()) + ", it has "
-                    + Messages.sanitize(divergence.atServer());
             findings.add(Messages.format(
-                    "`%s` has diverged from the leader `%s` at %s sequences; the first is %s: %s",
-                    divergence.server(), stream.leader(), divergence.sequences(), divergence.firstSequence(), first));
+                    "Replica `%s` differs from leader `%s` at %s [sequence|sequences], first at %s"
+                            + " (leader: %s, replica: %s)",
+                    divergence.server(),
+                    stream.leader(),
+                    divergence.sequences(),
+                    divergence.firstSequence(),
+                    Messages.sanitize(divergence.atLeader()),
+                    Messages.sanitize(divergence.atServer())));
         }
         stream.behind()
                 .forEach((server, count) ->
-                        findings.add(Messages.format("`%s` is behind by %s messages", server, count)));
+                        findings.add(Messages.format("Replica `%s` lags by %s [message|messages]", server, count)));
     }
 
     private static void addAckFloorRegressions(List<String> findings, List<AckFloorRegression> regressions) {
@@ -187,7 +196,8 @@ public final class AuditText {
         if (!temporary.isEmpty()) {
             AckFloorRegression first = temporary.get(0);
             findings.add(Messages.format(
-                    "the ack floor of `%s` went back for a while (%s times, first from %s to %s at %s)",
+                    "The ack floor of consumer `%s` moved backwards temporarily (%s [time|times], first"
+                            + " from %s to %s at %s)",
                     first.consumer(),
                     temporary.size(),
                     first.highest(),
@@ -197,7 +207,7 @@ public final class AuditText {
         for (AckFloorRegression regression : regressions) {
             if (regression.isLasting()) {
                 findings.add(Messages.format(
-                        "the ack floor of `%s` went back from %s to %s",
+                        "The ack floor of consumer `%s` moved backwards from %s to %s",
                         regression.consumer(), regression.highest(), regression.found()));
             }
         }
@@ -207,23 +217,25 @@ public final class AuditText {
     private static void addRemarks(List<String> findings, StreamAudit stream) {
         StreamAudit.Counts counts = stream.counts();
         if (counts.refused() > 0) {
-            findings.add(Messages.format("%s [message|messages] refused at every attempt", counts.refused()));
+            findings.add(Messages.format("%s [message was|messages were] rejected on every attempt", counts.refused()));
         }
         if (counts.overwritten() > 0) {
-            findings.add(Messages.format("%s were replaced by later values of their keys", counts.overwritten()));
+            findings.add(Messages.format(
+                    "%s [value was|values were] overwritten by later writes to the same key", counts.overwritten()));
         }
         if (counts.undetermined() > 0) {
             String cause = stream.stream().hasLimits()
-                    ? "limits of the stream (age, count or bytes) or a later consumer may have removed them"
-                    : "a consumer may have removed them after the end of the ledger";
+                    ? "a stream limit (age, count or bytes) or a later consumer may have removed them"
+                    : "a consumer may have removed them after the ledger ended";
             findings.add(Messages.format(
-                    "it is unknown whether %s acknowledged messages are lost: %s", counts.undetermined(), cause));
+                    "%s acknowledged [message|messages] could not be checked: %s", counts.undetermined(), cause));
         }
         if (counts.beyondLedger() > 0) {
-            findings.add(Messages.format("%s were sent after the end of the ledger", counts.beyondLedger()));
+            findings.add(Messages.format(
+                    "%s [message was|messages were] published after the ledger ended", counts.beyondLedger()));
         }
         if (counts.foreign() > 0) {
-            findings.add(Messages.format("%s messages are from another sender", counts.foreign()));
+            findings.add(Messages.format("%s [message is|messages are] from another publisher", counts.foreign()));
         }
     }
 
@@ -236,15 +248,15 @@ public final class AuditText {
                 intervals.stream().limit(MAX_LISTED).map(Interval::toString).collect(Collectors.joining(", "));
         String more = intervals.size() > MAX_LISTED || messages.omitted() > 0 ? " and more" : "";
         findings.add(Messages.format(
-                "%s: %s: %s%s", label, Messages.formatCount(messages.messages(), "message"), listed, more));
+                "%s: %s (%s%s)", label, Messages.formatCount(messages.messages(), "message"), listed, more));
     }
 
     /** Lists the number of messages on each replica that was read. */
     private static String describeReplicas(StreamAudit stream) {
-        var replicas = new StringJoiner("; ").setEmptyValue("no copy was read");
+        var replicas = new StringJoiner(", ", "Messages per replica: ", "").setEmptyValue("No replica could be read");
         stream.messagesByServer()
                 .forEach((server, count) -> replicas.add(
-                        Messages.sanitize(server) + (server.equals(stream.leader()) ? ", leader: " : ": ") + count));
+                        Messages.sanitize(server) + (server.equals(stream.leader()) ? " (leader): " : ": ") + count));
         return replicas.toString();
     }
 }
