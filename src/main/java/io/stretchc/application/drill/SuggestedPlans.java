@@ -2,8 +2,12 @@ package io.stretchc.application.drill;
 
 import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -11,16 +15,23 @@ import java.util.stream.Stream;
  * Chooses among the {@code plan} command lines that stretchc suggests.
  *
  * <p>This is the only place where a drill takes something from a message. A refusal has no machine-readable form, and
- * a drill must show that the printed command leads on. Only the command line is read, never the words around it.
+ * a drill must show that the printed command works. Only the command line is read, never the words around it.
  *
  * @param topologyPath the topology file, as it is written on a command line
- * @param permanentLoss whether the lost servers are gone for good
+ * @param permanentLoss whether the unreachable servers are permanently lost
  */
 record SuggestedPlans(String topologyPath, boolean permanentLoss) {
-
     /** Matches a {@code plan} command line in backticks or on a line of its own. */
     private static final Pattern SUGGESTED_PLAN =
             Pattern.compile("(?:`|^)(" + SuggestedCommands.PLAN_COMMAND + "[^`]+)");
+
+    /** The documented name of each option that also has an older one, so that equal plans have equal arguments. */
+    private static final Map<String, String> DOCUMENTED_NAMES =
+            Map.of("--away", "--unavailable", "--stop", "--drain", "--release", "--upgrade-to");
+
+    private static final Set<String> SELECTING_OPTIONS =
+            Set.of("--lost", "--unavailable", "--drain", "--upgrade-to", "--site");
+    private static final Set<String> SELECTING_FLAGS = Set.of("--same-names", "--undo");
 
     /** Returns the arguments of the plan that a refusal suggests; empty if it suggests none. */
     Optional<List<String>> findIn(CommandResult refusal) {
@@ -37,18 +48,34 @@ record SuggestedPlans(String topologyPath, boolean permanentLoss) {
     Optional<List<String>> choose(List<String> commands) {
         List<List<String>> candidates =
                 commands.stream().map(this::planArguments).toList();
-        String preferredOption = permanentLoss ? "--lost" : "--away";
+        String preferredOption = permanentLoss ? "--lost" : "--unavailable";
         return candidates.stream()
                 .filter(arguments -> arguments.contains(preferredOption))
                 .findFirst()
                 .or(() -> candidates.stream().findFirst());
     }
 
-    /** Returns the arguments between {@code stretchc plan} and the topology file. */
+    /**
+     * Returns the arguments before the topology file, and those after it that select the plan. The drill has its own
+     * options for the connection and the output.
+     */
     private List<String> planArguments(String command) {
-        return Stream.of(command.substring(SuggestedCommands.PLAN_COMMAND.length())
-                        .split(" ", -1))
-                .takeWhile(argument -> !argument.equals(topologyPath))
+        List<String> words = Stream.of(command.substring(SuggestedCommands.PLAN_COMMAND.length())
+                        .strip()
+                        .split(" +", -1))
+                .map(word -> DOCUMENTED_NAMES.getOrDefault(word, word))
                 .toList();
+        var arguments = new ArrayList<>(
+                words.stream().takeWhile(word -> !word.equals(topologyPath)).toList());
+        Iterator<String> rest = words.listIterator(arguments.size());
+        while (rest.hasNext()) {
+            String word = rest.next();
+            if (SELECTING_OPTIONS.contains(word) && rest.hasNext()) {
+                arguments.addAll(List.of(word, rest.next()));
+            } else if (SELECTING_FLAGS.contains(word)) {
+                arguments.add(word);
+            }
+        }
+        return List.copyOf(arguments);
     }
 }

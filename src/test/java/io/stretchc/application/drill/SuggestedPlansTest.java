@@ -51,7 +51,7 @@ class SuggestedPlansTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, --lost", "false, --away"})
+    @CsvSource({"true, --lost", "false, --unavailable"})
     void questionWhetherASiteIsLostIsAnsweredWithTheMatchingPlan(boolean permanentLoss, String option) {
         CommandResult refusal = run("plan");
 
@@ -60,7 +60,7 @@ class SuggestedPlansTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, --lost", "false, --away"})
+    @CsvSource({"true, --lost", "false, --unavailable"})
     void planInTheRemedyOfARefusalIsFound(boolean permanentLoss, String option) {
         CommandResult refusal = run("plan", "restore", "--site", "us");
 
@@ -78,7 +78,7 @@ class SuggestedPlansTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, --lost", "false, --away"})
+    @CsvSource({"true, --lost", "false, --unavailable"})
     void planIsChosenFromTheJsonOfStatus(boolean permanentLoss, String option) {
         CommandOutput.Status status = CommandOutput.read(
                         CommandOutput.Status.class,
@@ -88,6 +88,27 @@ class SuggestedPlansTest {
         assertThat(status.isHealthy()).isFalse();
         assertThat(new SuggestedPlans(topology, permanentLoss).choose(status.planCommands()))
                 .contains(List.of(option, "us"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stretchc plan --away us t.yaml -o plan.yaml, --unavailable us",
+        "stretchc plan --unavailable us t.yaml, --unavailable us",
+        "stretchc plan t.yaml --unavailable us -o plan.yaml --lab x, --unavailable us",
+        "stretchc plan t.yaml --lab x --stop us, --drain us",
+        "stretchc plan --release 2.15.1 t.yaml, --upgrade-to 2.15.1",
+        "stretchc plan restore --site us t.yaml --same-names, restore --site us --same-names",
+        "stretchc plan t.yaml -o plan.yaml, ''"
+    })
+    void argumentsAreFoundInAnyPositionAndUnderEitherName(String command, String arguments) {
+        var plans = new SuggestedPlans("t.yaml", /* permanentLoss= */ false);
+
+        for (String details : List.of("  Run `" + command + "` first.", "  Run:\n\n    " + command)) {
+            var refusal = new CommandResult(List.of(), ExitCode.REFUSED.number(), "", "Error: no\n\n" + details);
+
+            assertThat(plans.findIn(refusal).map(words -> String.join(" ", words)))
+                    .contains(arguments);
+        }
     }
 
     private CommandResult run(String... command) {
