@@ -21,12 +21,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drill",
         description = {
-            "Lose a site of a lab for real and recover it, with the commands that a person would type.",
-            "Starts a lab of real servers and a load with a ledger, moves leaders into the site, kills"
-                    + " it (SIGKILL), runs plan and apply, the way back, verify and audit. Writes report.html,"
-                    + " junit.xml, drill.json and the files of the commands into a directory. Ends with 3 when an"
-                    + " invariant or a promise is broken, with 5 when a command failed. The lab has its own name,"
-                    + " and is removed at the end."
+            "Test a failover or a change on local servers, and measure RTO and RPO.",
+            "Starts a temporary lab of real nats-server processes, publishes messages, and runs the"
+                    + " scenario with `plan` and `apply`. For example, `recover` kills a site (SIGKILL), fails"
+                    + " over, and fails back. The drill then verifies the cluster, audits every acknowledged"
+                    + " message, and removes the lab.",
+            "Writes report.html, junit.xml, drill.json, and the plans and logs to a directory. Add"
+                    + " --verbose to see each command. Exits with code 3 if a guarantee was violated, and with code"
+                    + " 5 if a command failed or timed out."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -45,20 +47,17 @@ final class DrillCommand extends AbstractCommand {
             names = "--scenario",
             paramLabel = "S",
             converter = EnumConverter.ForDrillScenario.class,
-            description = "One of ${COMPLETION-CANDIDATES}.")
+            description = "Scenario to test: ${COMPLETION-CANDIDATES}.")
     private @Nullable DrillScenario scenario;
 
     @Option(
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "nats-server release to run; fetched if this machine does not have it.")
+            description = "nats-server version to run (default: the topology's). Downloaded if missing.")
     private @Nullable ServerVersion version;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "Directory for the report (default: drill-VERSION-SCENARIO).")
+    @Option(names = "--out", paramLabel = "DIR", description = "Output directory (default: drill-VERSION-SCENARIO).")
     private @Nullable Path reportDirectory;
 
     @Mixin
@@ -68,11 +67,12 @@ final class DrillCommand extends AbstractCommand {
     ExitCode run(Console console) throws LocalServerException {
         // Neither is required in its annotation, since picocli would then demand it for the subcommands, too.
         if (topologyFile == null) {
-            throw new UsageException("The topology file is missing.");
+            throw new UsageException("missing argument TOPOLOGY");
         }
         DrillScenario chosen = chooseScenario();
         options.checkUsage(List.of(chosen), version == null ? List.of() : List.of(version));
-        DrillReport report = new DrillRun(console, Main.asProgram(), options.toRequest(), topologyFile, version)
+        DrillReport report = new DrillRun(
+                        console, Main.asProgram(), options.toRequest(rootSpec()), topologyFile, version)
                 .run(chosen, reportDirectory);
         options.labOptions.format.print(console, () -> DrillView.json(report), s -> DrillText.of(report, s));
         return exitCodeOf(report);
@@ -86,7 +86,7 @@ final class DrillCommand extends AbstractCommand {
         if (options.newTopologyFile != null) {
             return DrillScenario.converge;
         }
-        throw new UsageException("--scenario is missing; --help lists the scenarios.");
+        throw new UsageException("missing option --scenario, such as `--scenario recover`");
     }
 
     private static ExitCode exitCodeOf(DrillReport report) {

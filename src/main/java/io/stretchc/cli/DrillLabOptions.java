@@ -10,6 +10,7 @@ import io.stretchc.driver.process.LocalServerException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of all drill commands: the network of the lab, whether to keep it, and the output format. */
@@ -18,10 +19,10 @@ final class DrillLabOptions {
     @Mixin
     final LabNetworkOptions network = new LabNetworkOptions();
 
-    @Option(names = "--keep", description = "Leave the lab running.")
+    @Option(names = "--keep", description = "Keep the lab running after the drill.")
     private boolean keep;
 
-    @Option(names = "--format", paramLabel = "F", description = "text or json (default: text).")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text or json (default: text).")
     ViewFormat format = ViewFormat.text;
 
     /** Prints the results of several drills, and returns the exit code for them. */
@@ -30,7 +31,8 @@ final class DrillLabOptions {
         return reports.stream().allMatch(r -> r.outcome().isSuccess()) ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
-    DrillRequest toRequest(@Nullable String newTopologyFile, @Nullable String lostSite, boolean killApply, int rate)
+    DrillRequest toRequest(
+            CommandSpec root, @Nullable String newTopologyFile, @Nullable String lostSite, boolean killApply, int rate)
             throws LocalServerException {
         return new DrillRequest(
                 newTopologyFile,
@@ -40,11 +42,12 @@ final class DrillLabOptions {
                 network.firstPort,
                 network.usesNamespaces,
                 network.distance(),
-                keep);
+                keep,
+                ((StretchcCommand) root.userObject()).isVerbose());
     }
 
     /** Returns the request for random drills, which choose their own losses and faults. */
-    DrillRequest toRandomRequest() throws LocalServerException {
-        return toRequest(null, null, /* killApply= */ false, 1);
+    DrillRequest toRandomRequest(CommandSpec root) throws LocalServerException {
+        return toRequest(root, null, null, /* killApply= */ false, 1);
     }
 }

@@ -25,8 +25,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "matrix",
         description = {
-            "Run drills on several nats-server releases, by default one for each technique of restoring" + " a quorum.",
-            "Fetches releases that this machine does not have. Ends with 3 when a drill did not pass."
+            "Run drills on several nats-server versions.",
+            "The default versions cover every technique for restoring the quorum. Missing versions are"
+                    + " downloaded. Exits with code 3 if any drill fails."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -44,7 +45,7 @@ final class DrillMatrixCommand extends AbstractCommand {
             split = ",",
             converter = VersionConverter.class,
             defaultValue = "2.9.10,2.10.27,2.11.17,2.12.8,2.12.15,2.14.5,2.15.1",
-            description = "Releases, joined by commas (default: ${DEFAULT-VALUE}).")
+            description = "Comma-separated versions (default: ${DEFAULT-VALUE}).")
     private List<ServerVersion> versions;
 
     @Option(
@@ -52,13 +53,13 @@ final class DrillMatrixCommand extends AbstractCommand {
             paramLabel = "S",
             split = ",",
             defaultValue = "recover",
-            description = "${COMPLETION-CANDIDATES}; joined by commas (default: ${DEFAULT-VALUE}).")
+            description = "Comma-separated scenarios (default: ${DEFAULT-VALUE}): ${COMPLETION-CANDIDATES}.")
     private List<DrillScenario> scenarios;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Directory for the reports, with one for each drill (default: ${DEFAULT-VALUE}).")
+            description = "Output directory, with a subdirectory for each drill (default: ${DEFAULT-VALUE}).")
     private Path reportDirectory = Path.of("drills");
 
     @Mixin
@@ -71,7 +72,8 @@ final class DrillMatrixCommand extends AbstractCommand {
         try {
             for (ServerVersion version : versions) {
                 for (DrillScenario scenario : scenarios) {
-                    reports.add(new DrillRun(console, Main.asProgram(), options.toRequest(), topologyFile, version)
+                    reports.add(new DrillRun(
+                                    console, Main.asProgram(), options.toRequest(rootSpec()), topologyFile, version)
                             .run(scenario, reportDirectory.resolve("drill-" + version + "-" + scenario)));
                 }
             }

@@ -8,6 +8,7 @@ import io.stretchc.release.KnownVersions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options that {@code drill} and {@code drill matrix} share. */
@@ -16,34 +17,31 @@ final class DrillOptions {
     @Option(
             names = "--lost",
             paramLabel = "SITE",
-            description = "Site to lose (default: the preferred site of leaders).")
+            description = "Site to kill or change (default: the preferred site for leaders).")
     @Nullable
     String lostSite;
 
-    @Option(
-            names = "--kill-apply",
-            description =
-                    "Kill `apply` (SIGKILL) after every step and in the middle of every step, and start it again.")
+    @Option(names = "--kill-apply", description = "Kill `apply` (SIGKILL) during and after every step, and resume it.")
     boolean killApply;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Messages per second, of all writers together (default: ${DEFAULT-VALUE}).")
+            description = "Total messages published per second (default: ${DEFAULT-VALUE}).")
     int rate = 200;
 
     @Option(
             names = "--to",
             paramLabel = "NEW",
-            description = "The topology that the cluster changes to, for --scenario converge: nothing is lost.")
+            description = "Test the change to this topology. Implies --scenario converge.")
     @Nullable
     String newTopologyFile;
 
     @Mixin
     final DrillLabOptions labOptions = new DrillLabOptions();
 
-    DrillRequest toRequest() throws LocalServerException {
-        return labOptions.toRequest(newTopologyFile, lostSite, killApply, rate);
+    DrillRequest toRequest(CommandSpec root) throws LocalServerException {
+        return labOptions.toRequest(root, newTopologyFile, lostSite, killApply, rate);
     }
 
     /**
@@ -53,16 +51,15 @@ final class DrillOptions {
      */
     void checkUsage(List<DrillScenario> scenarios, List<ServerVersion> versions) {
         if (scenarios.contains(DrillScenario.upgrade) && versions.contains(KnownVersions.newest())) {
-            throw new UsageException("--scenario upgrade upgrades the servers to " + KnownVersions.newest()
-                    + ", so they must start with an older release.");
+            throw new UsageException(
+                    "--scenario upgrade needs a starting version older than " + KnownVersions.newest());
         }
         if (scenarios.contains(DrillScenario.converge) != (newTopologyFile != null)) {
-            throw new UsageException(
-                    "--scenario converge needs the new topology, --to NEW, and no other scenario uses it.");
+            throw new UsageException("--scenario converge and --to must be used together");
         }
         if (scenarios.contains(DrillScenario.readdress) && labOptions.network.firstPort != null) {
             throw new UsageException(
-                    "--scenario readdress changes the ports of the topology, so it cannot be used with --ports.");
+                    "--scenario readdress cannot be used with --ports, because it changes the topology's ports");
         }
     }
 }

@@ -18,16 +18,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "random",
         description = {
-            "Lose servers or change the cluster, at random and while more goes wrong, and recover.",
-            "The seed decides the streams, the loss or the changes, and the faults, so that the same"
-                    + " seed is the same night again, on any release. The drill types what `plan`, `apply` and"
-                    + " `status` suggest until the cluster is whole and as declared, and then reads every replica."
-                    + " Ends with 3 when a night lost a message that a survivor held, found no way out, or met a"
-                    + " bug."
+            "Run randomized drills with injected faults.",
+            "The seed determines the streams, the outage or changes, and the faults, so a seed repeats"
+                    + " the same scenario on any version. The drill runs the commands that `plan`, `apply` and"
+                    + " `status` suggest until the cluster is healthy and matches the topology. It then audits"
+                    + " every replica.",
+            "Exits with code 3 if any drill fails: it lost a message that a surviving replica had, the"
+                    + " cluster did not recover, or stretchc hit a bug."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
-            "  stretchc drill random topologies/stretch.yaml --nights 10",
+            "  stretchc drill random topologies/stretch.yaml --count 10",
             "  stretchc drill random topologies/stretch.yaml --seed 7 --server-version 2.12.15"
         })
 final class DrillRandomCommand extends AbstractCommand {
@@ -38,34 +39,39 @@ final class DrillRandomCommand extends AbstractCommand {
     @Option(
             names = "--seed",
             paramLabel = "S",
-            description =
-                    "Seed of the first night; each further night has the next number (default: ${DEFAULT-VALUE}).")
+            description = "Seed of the first drill; later drills count up from it (default: ${DEFAULT-VALUE}).")
     private long firstSeed = 1L;
 
-    @Option(names = "--nights", paramLabel = "N", description = "Number of nights (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--count", paramLabel = "N", description = "Number of drills (default: ${DEFAULT-VALUE}).")
     private int drillCount = 1;
 
     @Option(
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "nats-server release to run; fetched if this machine does not have it.")
+            description = "nats-server version to run (default: the topology's). Downloaded if missing.")
     private @Nullable ServerVersion version;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Directory for the reports, with one for each night (default: ${DEFAULT-VALUE}).")
+            description = "Output directory, with a subdirectory for each drill (default: ${DEFAULT-VALUE}).")
     private Path reportDirectory = Path.of("nights");
 
     @Mixin
     private final DrillLabOptions labOptions = new DrillLabOptions();
 
+    /** Accepts the former name of {@code --count}. */
+    @Option(names = "--nights", paramLabel = "N", hidden = true)
+    void setDrillCount(int count) {
+        drillCount = count;
+    }
+
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        OptionChecks.requireInRange("--nights", drillCount, 1, 10_000);
+        OptionChecks.requireInRange("--count", drillCount, 1, 10_000);
         List<DrillReport> reports = new DrillRun(
-                        console, Main.asProgram(), labOptions.toRandomRequest(), topologyFile, version)
+                        console, Main.asProgram(), labOptions.toRandomRequest(rootSpec()), topologyFile, version)
                 .runRandom(firstSeed, drillCount, reportDirectory);
         return labOptions.printReports(console, reports);
     }

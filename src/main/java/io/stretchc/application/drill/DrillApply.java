@@ -4,6 +4,7 @@ import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.JournalCodec;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.journal.Entry;
@@ -79,7 +80,7 @@ final class DrillApply {
         arguments.addAll(List.of("--lab", session.labName(), "--approve", reading.id(), "--no-copy-stores"));
         SiteName lost = plan.scenario().lost();
         if (lost != null) {
-            arguments.addAll(List.of("--attest-lost", lost.text(), "--reason", "a drill killed it"));
+            arguments.addAll(List.of("--attest-lost", lost.text(), "--reason", "killed by the drill"));
         }
         if (Files.exists(session.backupDirectory())) {
             arguments.addAll(List.of("--backups", session.backupDirectory().toString()));
@@ -92,9 +93,9 @@ final class DrillApply {
                 return good;
             }
         } catch (IOException e) {
-            throw new DrillException("The plan was just written, but cannot be read.");
+            throw new DrillException("Cannot read the plan " + Messages.quote(planFile) + ".");
         }
-        throw new DrillException("The file that was just written is not a plan, or there was nothing to do.");
+        throw new DrillException("The file " + Messages.quote(planFile) + " is not a valid plan.");
     }
 
     Plan plan() {
@@ -114,17 +115,17 @@ final class DrillApply {
             if (!result.hasExitCode(ExitCode.STOPPED) || runs == maxRuns) {
                 return result;
             }
-            shell.report("apply stopped part-way; running it again: " + result.summary());
+            shell.progress().detail("apply stopped before the last step; resuming it: " + result.summary());
         }
     }
 
     /** Starts {@code apply} again after each kill, until it exits by itself. */
     private CommandResult runUntilExit(OnRefusal onRefusal) throws DrillException {
-        shell.reportCommand(DrillShell.formatCommand(arguments));
+        shell.progress().command(DrillShell.formatCommand(arguments));
         long startNanos = System.nanoTime();
         while (true) {
             Process process = shell.startProcess(log, List.of(), arguments);
-            shell.showProgress(this::readLog, arguments);
+            shell.progress().showActivity(() -> DrillShell.findCurrentWait(readLog()));
             if (kills == MAX_KILLS || !supervisor.killIfDue(process, this)) {
                 int exitCode = DrillShell.awaitExit(process, "apply", EXIT_TIMEOUT);
                 var result = new CommandResult(arguments, exitCode, readLog(), "");
@@ -134,7 +135,7 @@ final class DrillApply {
                 return result;
             }
             kills++;
-            shell.report("apply was killed, kill number " + kills);
+            shell.progress().detail("Killed apply (kill " + kills + "); resuming it");
         }
     }
 

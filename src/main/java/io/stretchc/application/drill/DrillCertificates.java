@@ -40,7 +40,7 @@ record DrillCertificates(Path directory) {
             }
             Files.writeString(bundle(), bundleText);
         } catch (IOException | GeneralSecurityException e) {
-            throw new DrillException("The certificates of the drill cannot be made: " + e.getMessage() + ".");
+            throw new DrillException("Cannot generate the drill's certificates: " + e.getMessage() + ".");
         }
     }
 
@@ -67,7 +67,7 @@ record DrillCertificates(Path directory) {
         ProcessResult result = ProcessRunner.run(KEYTOOL_TIMEOUT, command.toArray(String[]::new));
         if (!result.isSuccess()) {
             throw new DrillException(
-                    "The certificates of the drill cannot be made. keytool says: " + result.failureReason());
+                    "Cannot generate the drill's certificates. keytool failed: " + result.failureReason());
         }
         KeyStore keyStore = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(keyStoreFile)) {

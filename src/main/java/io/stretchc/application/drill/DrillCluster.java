@@ -102,7 +102,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
             boolean anyReachable = session.target().servers().stream()
                     .anyMatch(server -> snapshot.server(server).isPresent());
             if (anyReachable || isInTargetSite(snapshot.meta().now().leader())) {
-                return "servers of the lost site answer or lead";
+                return "a killed server is still reachable, or is still reported as meta leader";
             }
             return "";
         });
@@ -116,7 +116,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
                 return "";
             }
             request(credentials.system(), "SERVER.REMOVE", peerRequest(server.text()));
-            return server + " is still a member of the meta group";
+            return server + " is still a peer of the meta group";
         });
     }
 
@@ -124,7 +124,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
         DrillShell.await(() -> {
             boolean current = observe().meta().members().stream()
                     .anyMatch(member -> server.equals(member.name()) && member.keepsUp());
-            return current ? "" : server + " is not a current member of the meta group";
+            return current ? "" : server + " is not a current peer of the meta group";
         });
     }
 
@@ -135,7 +135,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
     void awaitStreamsCurrentExcept(ServerName excluded) throws DrillException {
         DrillShell.await(() -> observe().streams().stream().allMatch(stream -> isCurrentExcept(stream, excluded))
                 ? ""
-                : "some streams have no leader, or replicas on other servers than " + excluded + " are behind");
+                : "a stream has no leader, or has a lagging replica on a server other than " + excluded);
     }
 
     private static boolean isCurrentExcept(StreamState stream, ServerName excluded) {
@@ -158,7 +158,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
             boolean allCurrent = streams.stream()
                     .flatMap(stream -> stream.members().stream())
                     .allMatch(Member::keepsUp);
-            return moved && allCurrent ? "" : "the streams of " + from + " are not on " + to;
+            return moved && allCurrent ? "" : "the replicas on " + from + " have not moved to " + to;
         });
     }
 

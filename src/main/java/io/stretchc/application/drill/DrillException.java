@@ -2,7 +2,7 @@ package io.stretchc.application.drill;
 
 import io.stretchc.language.diag.StretchcException;
 
-/** A drill cannot continue. The message is a sentence for the report. */
+/** A drill cannot continue. The first line of the message is a sentence for the report; other lines are details. */
 final class DrillException extends StretchcException {
     private final boolean guaranteeViolated;
 

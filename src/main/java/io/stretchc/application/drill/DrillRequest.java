@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param useNamespaces whether every server gets a network namespace
  * @param distance the simulated network between the sites; null for none
  * @param keepLab whether the lab is left running after the drill
+ * @param verbose whether the console shows the commands of the drill, besides its phases
  */
 public record DrillRequest(
         @Nullable String targetTopology,
@@ -23,9 +24,18 @@ public record DrillRequest(
         @Nullable Integer firstPort,
         boolean useNamespaces,
         @Nullable WanProfile distance,
-        boolean keepLab) {
+        boolean keepLab,
+        boolean verbose) {
     DrillRequest withLossAndRate(String otherLostSite, int otherRate) {
         return new DrillRequest(
-                targetTopology, otherLostSite, killApply, otherRate, firstPort, useNamespaces, distance, keepLab);
+                targetTopology,
+                otherLostSite,
+                killApply,
+                otherRate,
+                firstPort,
+                useNamespaces,
+                distance,
+                keepLab,
+                verbose);
     }
 }

@@ -14,6 +14,7 @@ import io.stretchc.drill.report.Rto;
 import io.stretchc.lab.ledger.ClientView;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Backup;
@@ -213,6 +214,7 @@ final class DrillResults {
         return new DrillReport(
                 scenario,
                 session.topology().backbone().name(),
+                load.map(view -> view.ledger().header().account()).orElse(""),
                 session.version().toString(),
                 technique,
                 subtitle,
@@ -259,13 +261,14 @@ final class DrillResults {
 
     private void recordViolationsOf(Rpo rpo) {
         if (rpo.lostUnexpectedly() > 0) {
-            recordViolation(rpo.lostUnexpectedly()
-                    + " acknowledged messages are lost although a survivor held them or they were sent after"
-                    + " the loss.");
+            recordViolation(Messages.format(
+                    "%s acknowledged [message was|messages were] lost unexpectedly: a surviving replica"
+                            + " had [it|them], or the ack came after the failure.",
+                    rpo.lostUnexpectedly()));
         }
         if (rpo.otherViolations() > 0) {
-            recordViolation(
-                    "The audit found " + rpo.otherViolations() + " other broken promises; audit.json lists them.");
+            recordViolation("The audit found " + Messages.formatCount(rpo.otherViolations(), "violation")
+                    + " other than message loss. See audit.json.");
         }
     }
 }

@@ -13,6 +13,7 @@ import io.stretchc.drill.render.DrillView;
 import io.stretchc.drill.render.HtmlDrill;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Site;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
@@ -57,27 +58,24 @@ public record DrillRun(
             DrillRequest drillOptions =
                     options.withLossAndRate(drill.lostScope().text(), drill.rate());
             reports.add(new DrillRun(console, program, drillOptions, topologyFile, requestedVersion)
-                    .run("night " + seed, RandomDrillScript.of(drill), directory.resolve("night-" + seed)));
+                    .run("random " + seed, RandomDrillScript.of(drill), directory.resolve("night-" + seed)));
         }
         return reports;
     }
 
     private DrillReport run(String scenario, DrillScript script, @Nullable Path directory) {
-        var shell = new DrillShell(console, program);
+        var shell = new DrillShell(console, program, new DrillProgress(console, options.verbose()));
         ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
         ServerVersion version = topology.backbone().version();
         if (version == null) {
             throw new CommandExitException(
-                    ExitCode.INVALID, "the topology does not declare a nats-server version; give --server-version.");
+                    ExitCode.INVALID, "the topology declares no nats-server version\n\nPass `--server-version`.");
         }
         if (options.targetTopology() != null) {
-            warnIfVersionDiffers(shell, options.targetTopology(), version);
+            warnIfVersionDiffers(options.targetTopology(), version);
         }
         DrillTarget target = DrillTarget.of(topology, options.lostSite())
-                .orElseThrow(() -> new CommandExitException(
-                        ExitCode.INVALID,
-                        "the topology has no site " + (options.lostSite() == null ? "" : options.lostSite() + " ")
-                                + "that can be lost while another one stays; name a site with --lost."));
+                .orElseThrow(() -> new CommandExitException(ExitCode.INVALID, describeMissingTarget(topology)));
         Path outputDirectory = directory == null ? Path.of("drill-" + version + "-" + scenario) : directory;
         try {
             Files.createDirectories(outputDirectory);
@@ -95,7 +93,7 @@ public record DrillRun(
                     lab,
                     shell,
                     new DrillResults());
-            return runAndReport(session, scenario, script);
+            return runAndReport(session, scenario, script, outputDirectory);
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(outputDirectory, e);
         }
@@ -112,7 +110,8 @@ public record DrillRun(
         }
     }
 
-    private DrillReport runAndReport(DrillSession session, String scenario, DrillScript script) throws IOException {
+    private DrillReport runAndReport(DrillSession session, String scenario, DrillScript script, Path shownDirectory)
+            throws IOException {
         DrillShell shell = session.shell();
         List<String> labDown = List.of("lab", "down", "--lab", session.labName());
         var interrupted = new AtomicBoolean();
@@ -128,11 +127,11 @@ public record DrillRun(
             session.run(script);
         } catch (DrillException e) {
             session.results().recordFailure(e);
-            shell.report("stopped: " + e.getMessage());
+            shell.progress().notice("The drill stopped early");
         } finally {
             shell.killChildren();
             if (!options.keepLab() && !interrupted.get()) {
-                shell.run("end", labDown, ExitCode.OK);
+                shell.run("remove lab", labDown, ExitCode.OK);
             }
             onExit.closeOrAwait(CLEANUP_TIMEOUT);
         }
@@ -141,20 +140,34 @@ public record DrillRun(
         Files.writeString(outputDirectory.resolve("report.html"), HtmlDrill.render(report, Resources.page("drill")));
         Files.writeString(outputDirectory.resolve("drill.json"), DrillView.json(report));
         Files.writeString(outputDirectory.resolve("junit.xml"), DrillJunit.render(List.of(report)));
-        shell.report(report.outcome().title() + "; the report is " + outputDirectory.resolve("report.html"));
+        Path page = shownDirectory.resolve("report.html");
+        shell.progress().notice("Wrote " + Messages.escapeControls(page.toString()));
+        if (options.keepLab()) {
+            console.say("The lab was kept. To remove it: " + DrillShell.formatCommand(labDown));
+        }
+        console.say("");
         return report;
     }
 
-    private void warnIfVersionDiffers(DrillShell shell, String targetTopology, ServerVersion running) {
+    private String describeMissingTarget(ResolvedTopology topology) {
+        if (topology.source().sites().size() < 2) {
+            return "the topology has only one site\n\nA drill needs at least two sites.";
+        }
+        return Messages.format(
+                "the topology has no site or server `%s`\n\nPass one of its sites to `--lost`: %s.",
+                options.lostSite(),
+                topology.source().sites().stream().map(Site::name).toList());
+    }
+
+    private void warnIfVersionDiffers(String targetTopology, ServerVersion running) {
         ServerVersion declared =
                 TopologyLoader.read(console, targetTopology, null).backbone().version();
         if (declared != null && !declared.equals(running)) {
-            shell.report("all servers stay on nats-server " + running
-                    + ": this drill does not change the release, although "
-                    + Messages.quote(targetTopology) + " declares " + declared + ". An upgrade, to "
-                    + KnownVersions.newest() + ", is another drill: stretchc drill "
-                    + DisplayedArgument.quote(topologyFile)
-                    + " --scenario upgrade");
+            console.say(Messages.format(
+                    "Warning: all servers stay on nats-server %s in this drill, although `%s` declares %s.",
+                    running, targetTopology, declared));
+            console.say("To test an upgrade to " + KnownVersions.newest() + ", run: stretchc drill "
+                    + DisplayedArgument.quote(topologyFile) + " --scenario upgrade");
         }
     }
 }

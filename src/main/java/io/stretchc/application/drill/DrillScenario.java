@@ -13,9 +13,9 @@ public enum DrillScenario {
     /** The site is temporarily unavailable, and rejoins with its data. */
     bridge(SiteLossScript.temporary()),
     /** One server is removed from the meta group, and is readmitted under its own name. */
-    readmit(new SimpleScript("of a server of %s", SimpleScript::readmit)),
+    readmit(new SimpleScript("readmission of a removed server in %s", SimpleScript::readmit)),
     /** Servers that the topology does not declare are still peers, and are removed. */
-    purge(new SimpleScript("of former servers", SimpleScript::purge)),
+    purge(new SimpleScript("removal of stale peers", SimpleScript::purge)),
     /** One server is temporarily unavailable; its streams are re-replicated, and move back later. */
     fallback(ServerLossScript.TEMPORARY),
     /** One server is permanently lost, and another replaces it. */
@@ -25,34 +25,34 @@ public enum DrillScenario {
     /** The site is permanently lost, with replicas of a stream that has five. */
     five_replicas(SiteLossScript.permanentWithFiveReplicas()),
     /** A server was stopped and deleted from the topology, but is still a peer. */
-    scaled_down(
-            new SimpleScript("by a server of %s that nobody removed", TopologyChange.GROW, SimpleScript::scaledDown)),
+    scaled_down(new SimpleScript(
+            "removal of a stale peer after scaling down %s", TopologyChange.GROW, SimpleScript::scaledDown)),
     /** The disk of one server is temporarily full. */
-    disk_full(new SimpleScript("on a server of %s", SimpleScript::diskFull)),
+    disk_full(new SimpleScript("full disk on a server in %s", SimpleScript::diskFull)),
     /** The site is temporarily downgraded to a version that cannot serve one of its streams. */
     rollback(new RollbackScript()),
     /** All servers are upgraded to the newest version. */
-    upgrade(new SimpleScript("to nats-server " + KnownVersions.newest(), SimpleScript::upgrade)),
+    upgrade(new SimpleScript("rolling upgrade to nats-server " + KnownVersions.newest(), SimpleScript::upgrade)),
     /** The cluster changes to the topology given by {@code --to}. */
-    converge(new SimpleScript("to another topology", SimpleScript::converge)),
+    converge(new SimpleScript("change to a new topology", SimpleScript::converge)),
     /** A server is added to the site. */
-    grow(SimpleScript.ofChange(TopologyChange.GROW)),
+    grow(SimpleScript.ofChange("new server in %s", TopologyChange.GROW)),
     /** A server is added to the site, and removed again. */
-    shrink(new SimpleScript("in %s", SimpleScript::shrink)),
+    shrink(new SimpleScript("addition and removal of a server in %s", SimpleScript::shrink)),
     /** A server of the site is renamed. */
-    rename(SimpleScript.ofChange(TopologyChange.RENAME)),
+    rename(SimpleScript.ofChange("renamed server in %s", TopologyChange.RENAME)),
     /** Two servers of the site swap their tags. */
-    retag(SimpleScript.ofChange(TopologyChange.RETAG)),
+    retag(SimpleScript.ofChange("tag swap in %s", TopologyChange.RETAG)),
     /** A server of the site gets other ports. */
-    readdress(SimpleScript.ofChange(TopologyChange.READDRESS)),
+    readdress(SimpleScript.ofChange("new ports for a server in %s", TopologyChange.READDRESS)),
     /** All servers of the site are replaced. */
-    move_site(SimpleScript.ofChange(TopologyChange.MOVE_SITE)),
+    move_site(SimpleScript.ofChange("replacement of all servers in %s", TopologyChange.MOVE_SITE)),
     /** A third site with one voter is added. */
-    third_site(SimpleScript.ofChange(TopologyChange.THIRD_SITE)),
+    third_site(SimpleScript.ofChange("addition of a third site", TopologyChange.THIRD_SITE)),
     /** The routes get certificates of another CA. */
     rotate_ca(new RotateCaScript()),
     /** The site is drained, stopped and started, and its streams move back. */
-    evacuate(new SimpleScript("%s, and back", SimpleScript::evacuate));
+    evacuate(new SimpleScript("drain and restart of %s", SimpleScript::evacuate));
 
     @SuppressWarnings("ImmutableEnumChecker") // scripts are stateless
     final DrillScript script;

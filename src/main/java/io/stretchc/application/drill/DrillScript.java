@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * methods in this order: {@link #prepare}, {@link #createStreams}, {@link #run}, {@link #verifyAfterLoad}.
  */
 interface DrillScript {
-    /** Returns the words that follow the scenario's name in titles, such as {@code without us}. */
+    /** Describes the drill for its title, such as {@code permanent loss of site us}. */
     String subtitle(DrillTarget target);
 
     /** Returns the change of the topology that {@link #prepare} makes by default; null for none. */

@@ -78,6 +78,7 @@ record DrillSession(
         startLab();
         Process load = startLoad(script.createStreams(streams()), script.loadStreamKinds());
         script.run(this);
+        progress().begin(DrillPhase.VERIFY);
 
         SortedMap<String, String> violations = findLastingViolations();
         mark(Milestone.Kind.VERIFIED);
@@ -111,6 +112,15 @@ record DrillSession(
         return outputDirectory.resolve("backups");
     }
 
+    DrillProgress progress() {
+        return shell.progress();
+    }
+
+    /** Begins a phase that concerns the target site. */
+    void beginInTarget(DrillPhase phase) {
+        progress().begin(phase, target.label());
+    }
+
     DrillStreams streams() {
         return new DrillStreams(this);
     }
@@ -126,8 +136,8 @@ record DrillSession(
         boolean changed =
                 topologyFile.edit(draft -> draft.change(change, target.site().text()));
         if (!changed) {
-            throw new DrillException("All servers of " + Messages.quote(target.site())
-                    + " have the same tags, so no two can exchange them. Name another site with `--lost`.");
+            throw new DrillException("Cannot swap tags: all servers in site " + Messages.quote(target.site())
+                    + " have the same tags. Choose another site with `--lost`.");
         }
     }
 
@@ -165,7 +175,7 @@ record DrillSession(
         try {
             return LabCatalog.of(console.environment()).select(labName);
         } catch (LocalServerException e) {
-            throw new DrillException(e.getMessage());
+            throw new DrillException(Messages.toOneLine(e.getMessage()));
         }
     }
 
@@ -182,7 +192,7 @@ record DrillSession(
         try {
             return cluster().observe();
         } catch (QueryFault e) {
-            throw new DrillException("The cluster cannot be observed: " + e.getMessage());
+            throw new DrillException("Cannot query the cluster. " + Messages.toOneLine(e.getMessage()));
         }
     }
 
@@ -201,6 +211,7 @@ record DrillSession(
     }
 
     private void startLab() throws DrillException {
+        progress().begin(DrillPhase.START_LAB, version());
         var arguments = new ArrayList<>(List.of("lab", "up", topologyPath(), "--name", labName));
         arguments.addAll(List.of("--server-version", version().toString()));
         if (options.firstPort() != null) {
@@ -212,11 +223,12 @@ record DrillSession(
         if (options.distance() != null) {
             arguments.addAll(options.distance().toOptions());
         }
-        shell.runOrFail("lab", arguments);
+        shell.runOrFail("start lab", arguments);
     }
 
     /** Starts {@code lab load} in the background, and waits until every stream has acknowledged a message. */
     private Process startLoad(List<String> existingStreams, String streamKinds) throws DrillException {
+        progress().begin(DrillPhase.START_LOAD, options.rate());
         var arguments = new ArrayList<>(commandLine(List.of("lab", "load"), "--for", "6h", "--streams", streamKinds));
         arguments.addAll(List.of(
                 "--rate",
@@ -226,19 +238,20 @@ record DrillSession(
         target.minorityElsewhereTags().forEach(tag -> arguments.addAll(List.of("--tag", tag)));
         existingStreams.forEach(stream -> arguments.addAll(List.of("--stream", stream)));
         target.account().ifPresent(account -> arguments.addAll(List.of("--account", account)));
-        shell.reportCommand(DrillShell.formatCommand(arguments) + " &");
-        shell.recordSuccess("load", new CommandResult(arguments, ExitCode.OK.number(), "", ""), System.nanoTime());
+        progress().command(DrillShell.formatCommand(arguments) + " &");
+        shell.recordSuccess(
+                "start load", new CommandResult(arguments, ExitCode.OK.number(), "", ""), System.nanoTime());
         Process load = shell.startProcess(
                 outputDirectory.resolve("load.log"), labState().clientCommandPrefix(), arguments);
         DrillShell.await(() -> {
             if (!load.isAlive()) {
-                throw new DrillException(
-                        "`lab load` ended with exit code " + load.exitValue() + "; load.log says why.");
+                throw new DrillException("`stretchc lab load` exited with code " + load.exitValue() + ". See "
+                        + outputDirectory.resolve("load.log") + ".");
             }
             boolean allAcknowledged = readClientView()
                     .filter(view -> view.streams(0, 0).stream().allMatch(stream -> stream.acked() > 0))
                     .isPresent();
-            return allAcknowledged ? "" : "the load did not get an ack from every stream; load.log says more";
+            return allAcknowledged ? "" : "a stream has not acknowledged any message (see load.log)";
         });
         return load;
     }
@@ -258,23 +271,23 @@ record DrillSession(
 
     /** Moves as many leaders as possible into the target site, which makes its loss the worst case. */
     void moveLeadersIntoSite() throws DrillException {
-        shell.report("moving the leaders to " + target.site());
+        beginInTarget(DrillPhase.MOVE_LEADERS);
         long startNanos = System.nanoTime();
         String elsewhere = cluster().moveLeadersIntoSite();
-        String text =
-                elsewhere.isEmpty() ? "all leaders that can be in the site are there" : "still elsewhere: " + elsewhere;
-        shell.report(text);
-        shell.recordStage("leaders into the site", CommandResult.ofAction(text), elsewhere.isEmpty(), startNanos);
+        String text = elsewhere.isEmpty() ? "Moved all leaders that can move" : "Could not move " + elsewhere;
+        progress().detail(text);
+        shell.recordStage("move leaders", CommandResult.ofAction(text), elsewhere.isEmpty(), startNanos);
     }
 
     /** Kills the servers of the target site, and waits until the survivors have noticed. */
     void killSite() throws DrillException {
+        beginInTarget(DrillPhase.KILL);
         mark(Milestone.Kind.KILLED);
-        runLabCommand("loss", "kill", target.site().text());
+        runLabCommand("kill", "kill", target.site().text());
         long startNanos = System.nanoTime();
         cluster().awaitLoss();
         mark(Milestone.Kind.DETECTED);
-        var result = CommandResult.ofAction("no server of the site answers or is named as leader");
+        var result = CommandResult.ofAction("The killed servers are unreachable, and none is reported as meta leader");
         shell.recordSuccess("detection", result, startNanos);
     }
 
@@ -296,6 +309,7 @@ record DrillSession(
     /** Moves streams and leaders back to their preferred placement, if any are elsewhere. */
     void restorePlacement() throws DrillException {
         if (hasWorkFor("home")) {
+            progress().begin(DrillPhase.REBALANCE);
             planAndApplyFailback("home");
         }
     }
@@ -322,7 +336,7 @@ record DrillSession(
             CommandResult result = apply.run(MAX_APPLY_ATTEMPTS, onRefusal);
             runs += apply.runs();
             if (result.hasExitCode(ExitCode.REFUSED) && onRefusal == OnRefusal.REPLAN) {
-                shell.report("the plan is stale: making it again");
+                progress().detail("The plan is stale; creating a new one");
                 continue;
             }
             results.mark(planned, plannedAt);
@@ -396,7 +410,7 @@ record DrillSession(
         try {
             Files.writeString(outputDirectory.resolve(fileName), result.out(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new DrillException("The file " + fileName + " cannot be written.");
+            throw new DrillException("Cannot write " + Messages.quote(fileName) + ".");
         }
     }
 
@@ -420,7 +434,7 @@ record DrillSession(
                 violations.remove(PREFERRED_LEADERS_INVARIANT);
             }
             if (!violations.isEmpty()) {
-                shell.report("still broken: " + describeViolations(violations));
+                progress().detail("Checks that still fail: " + describeViolations(violations));
             }
             return describeViolations(violations);
         });
@@ -432,7 +446,7 @@ record DrillSession(
     }
 
     private void recordViolations(Map<String, String> violations) {
-        violations.forEach((code, evidence) -> results.recordViolation(code + " is broken: " + evidence));
+        violations.forEach((code, evidence) -> results.recordViolation("Check " + code + " failed: " + evidence));
     }
 
     private static String describeViolations(Map<String, String> violations) {
@@ -456,15 +470,17 @@ record DrillSession(
             }
             String description = describeViolations(violations.get());
             if (!isIntended.test(violations.get().keySet())) {
-                return "`verify` calls other invariants broken than this drill breaks: " + description;
+                return "`verify` does not report the failures that this drill expects; it reports "
+                        + (description.isEmpty() ? "none" : description);
             }
-            shell.recordSuccess("verify, broken on purpose", result, startNanos);
-            shell.report("broken on purpose: " + description);
+            shell.recordSuccess("verify (expected failures)", result, startNanos);
+            progress().detail("Checks that fail as expected: " + description);
             return "";
         });
     }
 
     private void audit() throws DrillException {
+        progress().begin(DrillPhase.AUDIT);
         List<String> command =
                 commandLine(List.of("lab", "audit"), "--ledger", ledgerFile().toString(), "--format", "json");
         CommandResult result = shell.run("audit", command, ExitCode.OK, ExitCode.DIFFERENT);
@@ -472,7 +488,8 @@ record DrillSession(
         results.recordAudit(output);
         writeOutput("audit.json", result);
         if (output.verdict() == AuditReport.Verdict.INCONCLUSIVE) {
-            throw new DrillException("At the end of the drill, a stream could not be read: " + result.summary());
+            throw new DrillException("The audit is inconclusive: a stream could not be read. See "
+                    + outputDirectory.resolve("audit.json") + ".");
         }
     }
 }

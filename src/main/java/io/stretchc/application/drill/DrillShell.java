@@ -6,6 +6,7 @@ import io.stretchc.application.session.WaitIndicator;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.drill.report.Stage;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,29 +14,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs stretchc commands as an operator would type them, and records each as a stage of the drill. */
 final class DrillShell {
-    private static final int MAX_KEPT_LINES = 12;
+    private static final int MAX_KEPT_LINES = 20;
     private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final Console console;
     private final CommandLineProgram program;
-    private final long drillStartNanos = System.nanoTime();
+    private final DrillProgress progress;
     private final List<Stage> stages = new ArrayList<>();
     private final List<Process> children = new CopyOnWriteArrayList<>();
 
-    DrillShell(Console console, CommandLineProgram program) {
+    DrillShell(Console console, CommandLineProgram program, DrillProgress progress) {
         this.console = console;
         this.program = program;
+        this.progress = progress;
     }
 
     /**
@@ -63,7 +63,7 @@ final class DrillShell {
             List<String> lines = (out + "\n" + err)
                     .lines()
                     .map(String::strip)
-                    .filter(line -> !line.isEmpty() && !line.startsWith(WaitIndicator.PROGRESS_PREFIX))
+                    .filter(line -> !line.isEmpty() && !WaitIndicator.isProgressLine(line))
                     .toList();
             return lines.subList(Math.max(0, lines.size() - MAX_KEPT_LINES), lines.size());
         }
@@ -82,8 +82,10 @@ final class DrillShell {
             return DrillException.violation(describeExit());
         }
 
+        /** Names the command in the first line. The other lines are the end of its output. */
         private String describeExit() {
-            return "`" + formatCommand(arguments) + "` ended with exit code " + exitCode + ": " + summary();
+            String headline = "`" + formatCommand(arguments) + "` exited with code " + exitCode + ".";
+            return Stream.concat(Stream.of(headline), lastLines().stream()).collect(Collectors.joining("\n"));
         }
     }
 
@@ -97,35 +99,19 @@ final class DrillShell {
         return List.copyOf(stages);
     }
 
-    /** Prints a line of the drill's log, with the time since the drill began. */
-    void report(String text) {
-        console.say(withElapsedTime(text));
-        console.err().flush();
-        console.waits(text);
+    DrillProgress progress() {
+        return progress;
     }
 
-    /** Prints a command line to the drill's log. It is never wrapped, so that it can be copied. */
-    void reportCommand(String commandLine) {
-        String text = "$ " + commandLine;
-        console.err().println(withElapsedTime(text));
-        console.err().flush();
-        console.waits(text);
+    /** Returns what a command is waiting for, if the last line of its output is a progress line. */
+    static Optional<String> findCurrentWait(String output) {
+        return lastLineOf(output)
+                .filter(line -> line.startsWith(WaitIndicator.PROGRESS_PREFIX))
+                .map(line -> line.substring(WaitIndicator.PROGRESS_PREFIX.length()));
     }
 
-    private String withElapsedTime(String text) {
-        return String.format(Locale.ROOT, "[%6.1f s] %s", (System.nanoTime() - drillStartNanos) / 1e9, text);
-    }
-
-    /** Shows the last line that a running command has written as the progress of the drill. */
-    void showProgress(Supplier<String> output, List<String> arguments) {
-        console.waits(() -> {
-            List<String> lines = output.get().lines().toList();
-            if (lines.isEmpty()) {
-                return formatCommand(arguments);
-            }
-            return lines.get(lines.size() - 1)
-                    .replaceFirst("^ *(" + Pattern.quote(WaitIndicator.PROGRESS_PREFIX) + ")?", "");
-        });
+    private static Optional<String> lastLineOf(String output) {
+        return output.lines().map(String::strip).filter(line -> !line.isEmpty()).reduce((earlier, later) -> later);
     }
 
     /** Runs a command in this process, and ends the drill unless it succeeds. */
@@ -138,7 +124,7 @@ final class DrillShell {
 
     /** Runs a command in this process. Its stage is reported as failed unless it exits with an expected code. */
     CommandResult run(String stageName, List<String> arguments, ExitCode... expected) {
-        reportCommand(formatCommand(arguments));
+        progress.command(formatCommand(arguments));
         long startNanos = System.nanoTime();
         CommandResult result = runUnrecorded(arguments);
         recordStage(stageName, result, result.hasExitCode(expected), startNanos);
@@ -149,9 +135,10 @@ final class DrillShell {
     CommandResult runUnrecorded(List<String> arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        showProgress(err::toString, arguments);
+        progress.showActivity(() -> lastLineOf(err.toString()).filter(line -> !WaitIndicator.isProgressLine(line)));
         Console captured = console.withoutColour().withStreams(new PrintWriter(out), new PrintWriter(err));
         int exitCode = program.inProcess().applyAsInt(captured, arguments.toArray(String[]::new));
+        progress.showPhase();
         return new CommandResult(arguments, exitCode, out.toString(), err.toString());
     }
 
@@ -192,7 +179,7 @@ final class DrillShell {
             children.add(process);
             return process;
         } catch (IOException e) {
-            throw new DrillException("No further Java process can be started for `" + formatCommand(arguments) + "`.");
+            throw new DrillException("Cannot start a Java process for `" + formatCommand(arguments) + "`.");
         }
     }
 
@@ -209,7 +196,7 @@ final class DrillShell {
     static void await(Precondition precondition) throws DrillException {
         String missing = poll(AWAIT_TIMEOUT, POLL_INTERVAL, precondition);
         if (!missing.isEmpty()) {
-            throw new DrillException("The drill waited " + AWAIT_TIMEOUT.toSeconds() + " s in vain: " + missing + ".");
+            throw new DrillException("Timed out after " + AWAIT_TIMEOUT.toSeconds() + " s: " + missing);
         }
     }
 
@@ -221,7 +208,7 @@ final class DrillShell {
             try {
                 missing = precondition.whatIsMissing();
             } catch (QueryFault e) {
-                missing = "the cluster cannot be observed: " + e.getMessage();
+                missing = "cannot query the cluster. " + Messages.toOneLine(e.getMessage());
             }
             if (missing.isEmpty() || System.nanoTime() > deadline) {
                 return missing;
@@ -248,7 +235,7 @@ final class DrillShell {
             throw interrupted();
         }
         process.destroyForcibly();
-        throw new DrillException("`" + name + "` did not end within " + timeout.toMinutes() + " minutes.");
+        throw new DrillException("`" + name + "` did not exit within " + timeout.toMinutes() + " minutes.");
     }
 
     private static DrillException interrupted() {

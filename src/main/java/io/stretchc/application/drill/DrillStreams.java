@@ -62,14 +62,14 @@ record DrillStreams(DrillSession session) {
                 .filter(tag -> voters.stream().allMatch(v -> v.tags().contains(tag) == siteServers.contains(v.name())))
                 .findFirst()
                 .orElseThrow(() -> new DrillException(
-                        "No stream can live in the site alone: its servers have no tag in common that no other server"
-                                + " has."));
+                        "Cannot place a stream only in " + session.target().label()
+                                + ": this drill needs a tag that all of its servers have, and no other server has."));
     }
 
     /** Creates the streams that do not exist yet, and their consumers. Returns the names of those to publish to. */
     List<String> create(List<RandomDrillStream> streams, String... enabledSettings) throws DrillException {
         if (session.cluster().loadAccountCredentials() == null) {
-            throw new DrillException("The topology has no account in which streams can be created.");
+            throw new DrillException("Cannot create the drill's streams: the topology has no account with JetStream.");
         }
         for (RandomDrillStream stream : streams) {
             if (readConfig(stream.name()).isEmpty()) {
@@ -98,11 +98,11 @@ record DrillStreams(DrillSession session) {
         DrillShell.await(() -> {
             Reply reply = session.cluster().request(api, payload);
             if (!(reply instanceof Reply.Answer)) {
-                return "the request " + api + " failed: no server answers";
+                return "request " + api + " got no response";
             }
             return reply.error()
                     .filter(error -> !error.is(ErrorCode.STREAM_NAME_IN_USE))
-                    .map(error -> "the request " + api + " failed: " + error.text())
+                    .map(error -> "request " + api + " failed: " + error.text())
                     .orElse("");
         });
     }

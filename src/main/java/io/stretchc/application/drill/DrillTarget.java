@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The site that a drill disrupts, and where it places its streams.
  *
+ * @param label names the site in messages, such as {@code site us}, or its servers if it is a set of servers
  * @param servers the voters of the site
  * @param minorityElsewhereTags the tags of the stretched placement with the fewest servers outside the site; empty if
  *     no placement is stretched
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DrillTarget(
         SiteName site,
+        String label,
         List<ServerName> servers,
         List<String> minorityElsewhereTags,
         List<String> majorityElsewhereTags,
@@ -40,7 +42,8 @@ record DrillTarget(
         if (sites.size() < 2) {
             return Optional.empty();
         }
-        return chooseSite(sites, requestedSite).map(site -> forSite(topology, site.name()));
+        return chooseSite(sites, requestedSite)
+                .map(site -> forSite(topology, site.name(), labelOf(declared, site.name())));
     }
 
     /** The default is the preferred site of leaders, or else the last site. */
@@ -56,7 +59,15 @@ record DrillTarget(
                 .or(() -> Optional.of(sites.get(sites.size() - 1)));
     }
 
-    private static DrillTarget forSite(ResolvedTopology topology, SiteName site) {
+    private static String labelOf(ResolvedTopology declared, SiteName scope) {
+        if (declared.source().site(scope).isPresent()) {
+            return "site " + scope;
+        }
+        List<String> members = FailureScope.decode(scope);
+        return (members.size() == 1 ? "server " : "servers ") + String.join(", ", members);
+    }
+
+    private static DrillTarget forSite(ResolvedTopology topology, SiteName site, String label) {
         List<Placement> stretched = topology.source().placements().stream()
                 .filter(placement -> isStretched(topology, placement, site))
                 .sorted(Comparator.comparingLong(
@@ -69,6 +80,7 @@ record DrillTarget(
                 .toList();
         return new DrillTarget(
                 site,
+                label,
                 voters,
                 stretched.isEmpty() ? List.of() : stretched.get(0).tags(),
                 stretched.size() < 2

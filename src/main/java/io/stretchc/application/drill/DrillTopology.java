@@ -54,7 +54,7 @@ final class DrillTopology {
         try {
             Files.writeString(changed, draft.toString());
         } catch (IOException e) {
-            throw new DrillException("The changed topology cannot be written to " + Messages.quote(changed) + ".");
+            throw new DrillException("Cannot write the changed topology to " + Messages.quote(changed) + ".");
         }
         file = changed.toString();
         return true;
@@ -69,7 +69,7 @@ final class DrillTopology {
         DrillShell.CommandResult result =
                 shell.run("validate", List.of("validate", file), ExitCode.OK, ExitCode.INVALID);
         if (!result.isSuccess()) {
-            shell.report(result.summary());
+            shell.progress().detail(result.summary());
             file = previousFile;
         }
         return result.isSuccess();

@@ -13,6 +13,7 @@ import io.stretchc.drill.random.RandomDrill;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
@@ -106,7 +107,7 @@ final class FaultInjector implements DrillApply.Supervisor {
     }
 
     private void inject(InjectedFault fault) throws DrillException {
-        session.shell().report("trouble: " + drill.describe(fault));
+        session.progress().notice("Injecting a fault: " + fault.title());
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(fault.durationSeconds());
         if (fault.kind() != Kind.LOSE_SITE) { // The operator must deal with a lost site, not wait for it.
             lastFaultEndNanos = Math.max(lastFaultEndNanos, endNanos);
@@ -218,12 +219,12 @@ final class FaultInjector implements DrillApply.Supervisor {
         CommandResult result;
         int attempts = 0;
         do {
-            result = session.shell().run("trouble", arguments, tolerated);
+            result = session.shell().run("fault", arguments, tolerated);
             DrillShell.pause(POLL_INTERVAL);
             attempts++;
         } while (result.hasExitCode(ExitCode.REFUSED) && attempts < MAX_LAB_ATTEMPTS);
         if (!result.isSuccess()) {
-            session.shell().report(result.summary());
+            session.progress().detail(result.summary());
         }
     }
 
@@ -240,7 +241,8 @@ final class FaultInjector implements DrillApply.Supervisor {
             try {
                 new ProcessBuilder("sh", "-c", script).start();
             } catch (IOException e) {
-                throw new DrillException("A server cannot be paused: no shell can be started.");
+                throw new DrillException(
+                        "Cannot pause server " + Messages.quote(fault.target()) + ": `sh` did not start.");
             }
         }
     }

@@ -10,6 +10,7 @@ import io.stretchc.drill.random.RandomDrillStream;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.List;
@@ -41,10 +42,11 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
     @Override
     public String subtitle(DrillTarget target) {
         if (drill.plannedChange()) {
-            return "of changes: " + describeChanges();
+            return describeChanges();
         }
-        return "without " + drill.lostScope() + (drill.permanentLoss() ? "" : " for a while")
-                + (fullDiskSkipped ? ", leaving out a full disk" : "");
+        return (drill.permanentLoss() ? "permanent loss of " : "temporary outage of ")
+                + target.label()
+                + (fullDiskSkipped ? " (full-disk fault skipped)" : "");
     }
 
     @Override
@@ -59,7 +61,7 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
 
     @Override
     public void run(DrillSession session) throws DrillException {
-        announce(session.shell());
+        announce(session);
         if (drill.leadersInLostScope()) {
             session.moveLeadersIntoSite();
         }
@@ -82,23 +84,27 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
         ClusterSnapshot before = session.observe();
         session.killSite();
         if (drill.disksWiped()) {
-            session.runLabCommand("disks", "wipe", lost);
+            session.runLabCommand("wipe", "wipe", lost);
         }
         session.recordServerLoss(before, session.target().servers(), drill.permanentLoss() ? Disks.LOST : Disks.KEPT);
 
         if (drill.permanentLoss()) {
+            session.beginInTarget(DrillPhase.FAIL_OVER);
             operator.planAndApply(List.of("--lost", lost), Phase.FIRST);
         } else if (session.supportsTemporaryFailover()) {
-            operator.planAndApply(List.of("--away", lost), Phase.FIRST);
+            session.beginInTarget(DrillPhase.FAIL_OVER);
+            operator.planAndApply(List.of("--unavailable", lost), Phase.FIRST);
         }
         session.mark(Milestone.Kind.APPLIED);
         session.hold();
 
         if (drill.permanentLoss()) {
             List<String> rebuild = drill.sameNames() ? List.of("restore", "--site", lost, "--same-names") : List.of();
+            session.beginInTarget(DrillPhase.REBUILD);
             operator.planAndApply(rebuild, Phase.SECOND);
         } else if (session.supportsTemporaryFailover()) {
-            operator.planAndApply(List.of("--away", lost), Phase.SECOND);
+            session.beginInTarget(DrillPhase.REJOIN);
+            operator.planAndApply(List.of("--unavailable", lost), Phase.SECOND);
         } else {
             SiteLossScript.startSiteManually(session, lost);
         }
@@ -106,21 +112,19 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
     }
 
     /** Prints what the seed has decided. */
-    private void announce(DrillShell shell) {
-        String seed = "seed " + drill.seed() + ": ";
-        if (drill.plannedChange()) {
-            shell.report(seed + describeChanges());
-        } else {
-            shell.report(seed + drill.lostScope() + " is lost" + (drill.permanentLoss() ? " for good" : " for a while")
-                    + (drill.disksWiped() ? ", with its disks" : ""));
+    private void announce(DrillSession session) {
+        DrillProgress progress = session.progress();
+        progress.notice("Seed " + drill.seed() + ": " + subtitle(session.target()));
+        if (!drill.plannedChange() && drill.disksWiped()) {
+            progress.detail("The disks are lost too");
         }
-        drill.streams().stream().map(RandomDrillStream::title).forEach(shell::report);
-        drill.faults().stream().map(drill::describe).forEach(shell::report);
+        drill.streams().forEach(stream -> progress.detail("Stream " + stream.title()));
+        drill.faults().forEach(fault -> progress.detail("Scheduled fault: " + drill.describe(fault)));
         if (!drill.plannedChange() && !drill.changes().isEmpty()) {
-            shell.report("when everything is back, the topology changes: " + describeChanges());
+            progress.detail("Scheduled change after the failback: " + describeChanges());
         }
         if (fullDiskSkipped) {
-            shell.report("left out: a full disk, since no disk can be mounted here; that needs Linux and root");
+            progress.notice("Skipping the full-disk fault: it needs Linux and root");
         }
     }
 
@@ -145,9 +149,12 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
     }
 
     private static String describeLag(ClusterSnapshot snapshot, RandomDrillStream derived) {
-        return derived.name() + " has " + leaderMessageCount(snapshot, derived.name()) + " messages and "
-                + derived.origin() + ", which it copies, "
-                + leaderMessageCount(snapshot, String.valueOf(derived.origin()));
+        return Messages.format(
+                "Stream `%s` has %s messages, but its origin `%s` has %s",
+                derived.name(),
+                leaderMessageCount(snapshot, derived.name()),
+                derived.origin(),
+                leaderMessageCount(snapshot, String.valueOf(derived.origin())));
     }
 
     private boolean hasCaughtUp(ClusterSnapshot snapshot, RandomDrillStream derived, ServerVersion version) {

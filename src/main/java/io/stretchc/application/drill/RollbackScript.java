@@ -15,7 +15,7 @@ record RollbackScript() implements DrillScript {
 
     @Override
     public String subtitle(DrillTarget target) {
-        return "of " + target.site() + " to an older release";
+        return "downgrade of " + target.label() + " to an older version";
     }
 
     @Override
@@ -32,12 +32,14 @@ record RollbackScript() implements DrillScript {
     @Override
     public void run(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
+        session.progress().begin(DrillPhase.DOWNGRADE, olderVersion(session.version()));
         restartSiteOn(
                 session,
                 olderVersion(session.version()),
                 "--no-wait"); // The site does not become ready on that version.
         session.awaitViolations(codes -> codes.contains(STREAMS_SERVED_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
+        session.progress().begin(DrillPhase.UPGRADE, session.version());
         restartSiteOn(session, session.version(), "--timeout=120");
         session.mark(Milestone.Kind.STARTED_MANUALLY);
         session.restorePlacement();
@@ -46,8 +48,9 @@ record RollbackScript() implements DrillScript {
     private static ServerVersion olderVersion(ServerVersion version) throws DrillException {
         ServerFact feature = supportsBatchedPublish(version) ? ServerFact.API_LEVEL_4 : ServerFact.API_LEVEL_2;
         return KnownVersions.newestCompatibleWithout(feature, version)
-                .orElseThrow(() -> new DrillException("Every release that may run beside nats-server " + version
-                        + " serves all of its streams. Rehearse it with `--server-version 2.12.15`."));
+                .orElseThrow(() -> new DrillException("This drill cannot run on nats-server " + version
+                        + ": all compatible older versions support the same stream features. Pass"
+                        + " `--server-version 2.12.15`."));
     }
 
     private static boolean supportsBatchedPublish(ServerVersion version) {
@@ -58,6 +61,6 @@ record RollbackScript() implements DrillScript {
             throws DrillException {
         String site = session.target().site().text();
         session.runLabCommand("stop", "stop", site);
-        session.runLabCommand(version.toString(), "start", site, "--server-version", version.toString(), waitOption);
+        session.runLabCommand("start on " + version, "start", site, "--server-version", version.toString(), waitOption);
     }
 }

@@ -15,14 +15,14 @@ record RotateCaScript() implements DrillScript {
 
     @Override
     public String subtitle(DrillTarget target) {
-        return "of the routes";
+        return "rotation of the CA for routes";
     }
 
     @Override
     public void prepare(DrillSession session) throws DrillException {
         if (session.options().useNamespaces()) {
-            throw new DrillException("The certificates of this drill are valid for 127.0.0.1 only. Leave out `--netns`,"
-                    + " which gives every server another address.");
+            throw new DrillException("This drill does not support `--netns`: its certificates are valid only for"
+                    + " 127.0.0.1. Run it without `--netns`.");
         }
         certificates(session).generate(OLD_CA, NEW_CA);
         configureRouteTls(session, OLD_CA, certificates(session).certificate(OLD_CA));
@@ -32,10 +32,13 @@ record RotateCaScript() implements DrillScript {
     public void run(DrillSession session) throws DrillException {
         DrillCertificates certificates = certificates(session);
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
+        session.progress().begin(DrillPhase.CHANGE, "trust both CAs");
         configureRouteTls(session, OLD_CA, certificates.bundle());
         applyAndRestartOneServer(session, 0);
+        session.progress().begin(DrillPhase.CHANGE, "switch to the new certificates");
         configureRouteTls(session, NEW_CA, certificates.bundle());
         applyAndRestartOneServer(session, 1);
+        session.progress().begin(DrillPhase.CHANGE, "remove the old CA");
         configureRouteTls(session, NEW_CA, certificates.certificate(NEW_CA));
         applyAndRestartOneServer(session, 2);
     }

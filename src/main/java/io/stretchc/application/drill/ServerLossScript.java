@@ -20,21 +20,26 @@ enum ServerLossScript implements DrillScript {
 
     @Override
     public String subtitle(DrillTarget target) {
-        return "with one server of " + target.site() + (this == PERMANENT ? " lost for good" : " away");
+        return (this == PERMANENT ? "permanent loss" : "temporary outage") + " of a server in " + target.label();
     }
 
     @Override
     public void run(DrillSession session) throws DrillException {
         String server = chooseVictim(session).text();
         session.warmUpAndMark(Milestone.Kind.KILLED);
-        session.runLabCommand("loss", "kill", server);
+        String label = "server " + server;
+        session.progress().begin(DrillPhase.KILL, label);
+        session.runLabCommand("kill", "kill", server);
         if (this == PERMANENT) {
+            session.progress().begin(DrillPhase.REPLACE, label);
             detectAndApply(session, "replace", server);
         } else {
+            session.progress().begin(DrillPhase.RE_REPLICATE, label);
             detectAndApply(session, "fallback");
             session.awaitViolations(EXPECTED_VIOLATIONS::containsAll);
             session.hold();
-            session.runLabCommand("server back", "start", server);
+            session.progress().begin(DrillPhase.REJOIN, label);
+            session.runLabCommand("start", "start", server);
             awaitWorkFor(session, "fallback", "--undo");
             session.planAndApplyFailback("fallback", "--undo");
         }
@@ -50,8 +55,8 @@ enum ServerLossScript implements DrillScript {
                 .map(ServerModel::name)
                 .toList();
         if (candidates.isEmpty() || target.servers().size() < 2) {
-            throw new DrillException("The site " + target.site()
-                    + " has no server that can be lost while another one of the site goes on.");
+            throw new DrillException("This drill needs at least two servers in " + target.label()
+                    + ", one of which can host the test streams. Choose another site with `--lost`.");
         }
         return candidates.get(candidates.size() - 1);
     }
@@ -66,6 +71,6 @@ enum ServerLossScript implements DrillScript {
     private static void awaitWorkFor(DrillSession session, String... planArguments) throws DrillException {
         DrillShell.await(() -> session.hasWorkFor(planArguments)
                 ? ""
-                : "there is nothing to do for `" + String.join(" ", planArguments) + "`");
+                : "`plan " + String.join(" ", planArguments) + "` finds no changes");
     }
 }

@@ -8,6 +8,7 @@ import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
 import java.util.List;
 import java.util.function.Predicate;
@@ -34,7 +35,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
 
     @Override
     public String subtitle(DrillTarget target) {
-        return subtitleTemplate.replace("%s", target.site().text());
+        return subtitleTemplate.replace("%s", target.label());
     }
 
     @Override
@@ -43,29 +44,37 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     }
 
     /** Returns a script that makes one change of the topology and applies it. */
-    static DrillScript ofChange(TopologyChange change) {
-        return new SimpleScript(
-                "in %s",
-                session -> {
-                    session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
-                    session.changeTopology(change);
-                    session.planAndApply("converge");
-                });
+    static DrillScript ofChange(String subtitleTemplate, TopologyChange change) {
+        return new SimpleScript(subtitleTemplate, session -> applyChange(session, change));
+    }
+
+    private static void applyChange(DrillSession session, TopologyChange change) throws DrillException {
+        session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
+        beginChange(session, change);
+        session.changeTopology(change);
+        session.planAndApply("converge");
+    }
+
+    private static void beginChange(DrillSession session, TopologyChange change) {
+        session.progress()
+                .begin(DrillPhase.CHANGE, change.describe(session.target().label()));
     }
 
     /** Changes the cluster to the topology given by {@code --to}. */
     static void converge(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
         if (session.options().targetTopology() == null) {
-            throw new DrillException("The topology that the cluster changes to is missing; name it with --to.");
+            throw new DrillException("This drill needs the new topology. Pass it with `--to`.");
         }
+        session.progress().begin(DrillPhase.CHANGE, session.options().targetTopology());
         session.topologyFile().use(session.options().targetTopology());
         session.planAndApply("converge");
     }
 
     /** Adds a server to the site, and removes it again. */
     static void shrink(DrillSession session) throws DrillException {
-        ofChange(TopologyChange.GROW).run(session);
+        applyChange(session, TopologyChange.GROW);
+        beginChange(session, TopologyChange.SHRINK);
         session.topologyFile().useOriginal();
         session.planAndApplyFailback("converge");
     }
@@ -73,6 +82,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     /** Makes a rolling upgrade to the newest version. */
     static void upgrade(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
+        session.progress().begin(DrillPhase.UPGRADE, KnownVersions.newest());
         session.planAndApply("upgrade", "--to", KnownVersions.newest().toString());
     }
 
@@ -81,12 +91,15 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         String site = session.target().site().text();
         session.moveLeadersIntoSite();
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
+        session.beginInTarget(DrillPhase.DRAIN);
         session.planAndApply("evacuate", "--site", site);
-        session.shell().runOrFail("ok to stop", session.commandLine(List.of("ok-to-stop"), "--site", site));
+        session.shell().runOrFail("ok-to-stop", session.commandLine(List.of("ok-to-stop"), "--site", site));
+        session.beginInTarget(DrillPhase.RESTART);
         session.runLabCommand("stop", "stop", site);
         session.hold();
         session.runLabCommand("start", "start", site);
         session.mark(Milestone.Kind.STARTED_MANUALLY);
+        session.beginInTarget(DrillPhase.FAIL_BACK);
         session.planAndApplyFailback("failback");
     }
 
@@ -94,12 +107,13 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     static void readmit(DrillSession session) throws DrillException {
         ServerName server = session.target().servers().get(0);
         session.warmUpAndMark(Milestone.Kind.KILLED);
-        session.runLabCommand("loss", "kill", server.text());
-        session.shell().report("removing " + server + " from the meta group");
+        session.progress().begin(DrillPhase.REMOVE_PEER, "server " + server);
+        session.runLabCommand("kill", "kill", server.text());
         DrillCluster cluster = session.cluster();
         cluster.removeMetaPeer(server);
         cluster.awaitStreamsCurrentExcept(server);
         session.mark(Milestone.Kind.DETECTED);
+        session.progress().begin(DrillPhase.READMIT, "server " + server);
         session.planAndApply("readmit", server.text());
     }
 
@@ -109,11 +123,13 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
      */
     static void scaledDown(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.KILLED);
-        session.runLabCommand(
-                "scaled down", "kill", session.target().servers().get(0) + TopologyDraft.NEW_SERVER_SUFFIX);
+        String server = session.target().servers().get(0) + TopologyDraft.NEW_SERVER_SUFFIX;
+        session.progress().begin(DrillPhase.KILL, "server " + server);
+        session.runLabCommand("kill", "kill", server);
         session.topologyFile().useOriginal();
         session.awaitViolations(codes -> codes.contains(META_MEMBERS_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
+        session.progress().begin(DrillPhase.REMOVE_STALE_PEERS);
         session.planAndApply("purge");
         session.restorePlacement();
     }
@@ -125,20 +141,22 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
     static void diskFull(DrillSession session) throws DrillException {
         String server = ServerLossScript.chooseVictim(session).text();
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
-        session.runLabCommand("disk full", "kill", server);
-        session.runLabCommand("disk full", "fill", server);
-        session.runLabCommand("disk full", "start", server, "--no-wait");
+        session.progress().begin(DrillPhase.FILL_DISK, "server " + server);
+        session.runLabCommand("fill disk", "kill", server);
+        session.runLabCommand("fill disk", "fill", server);
+        session.runLabCommand("fill disk", "start", server, "--no-wait");
         session.awaitViolations(codes -> codes.contains(SERVERS_REACHABLE_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
 
         List<String> readmit = session.commandLine(List.of("plan", "readmit", server));
         if (!session.shell().run("readmit", readmit, ExitCode.REFUSED).hasExitCode(ExitCode.REFUSED)) {
-            throw DrillException.violation(
-                    "`plan readmit` did not refuse " + server + ", which is a member and whose disk is full.");
+            throw DrillException.violation("`plan readmit` should have refused server " + Messages.quote(server)
+                    + ": its disk is full, but it is still a peer of the meta group.");
         }
-        session.runLabCommand("room again", "kill", server);
-        session.runLabCommand("room again", "fill", "--undo", server);
-        session.runLabCommand("room again", "start", server);
+        session.progress().begin(DrillPhase.FREE_DISK, "server " + server);
+        session.runLabCommand("free disk", "kill", server);
+        session.runLabCommand("free disk", "fill", "--undo", server);
+        session.runLabCommand("free disk", "start", server);
         session.mark(Milestone.Kind.STARTED_MANUALLY);
         session.restorePlacement();
     }
@@ -152,26 +170,27 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         List<ServerName> arbiters = standbys(session, Role.ARBITER, standby -> !site.equals(standby.site()));
         List<ServerName> replacements = standbys(session, Role.REPLACEMENT, standby -> site.equals(standby.site()));
         if (arbiters.size() < 2 || replacements.isEmpty()) {
-            throw new DrillException(
-                    "The topology declares too few reserves for this drill, which needs two arbiters outside the site "
-                            + session.target().site() + " and a replacement in it.");
+            throw new DrillException("The topology declares too few standby servers. This drill needs a replacement in "
+                    + session.target().label() + ", and two arbiters outside it.");
         }
         ServerName server = session.target().servers().get(0);
         ServerName replacement = replacements.get(0);
+        session.progress().begin(DrillPhase.CREATE_STALE_PEERS);
         startAndAwaitJoin(session, arbiters.get(0));
         startAndAwaitJoin(session, arbiters.get(1));
-        session.runLabCommand("trace", "kill", server.text()); // the replacement uses the same ports
+        session.runLabCommand("create stale peers", "kill", server.text()); // the replacement uses the same ports
         startAndAwaitJoin(session, replacement);
         session.cluster().moveReplicas(server, replacement);
         session.warmUpAndMark(Milestone.Kind.KILLED);
-        session.runLabCommand("loss", "kill", arbiters.get(1).text(), replacement.text());
-        session.runLabCommand("trace", "start", server.text());
+        session.runLabCommand("kill", "kill", arbiters.get(1).text(), replacement.text());
+        session.runLabCommand("create stale peers", "start", server.text());
         session.mark(Milestone.Kind.DETECTED);
+        session.progress().begin(DrillPhase.REMOVE_STALE_PEERS);
         session.planAndApply("purge");
     }
 
     private static void startAndAwaitJoin(DrillSession session, ServerName server) throws DrillException {
-        session.runLabCommand("trace", "start", server.text(), "--no-wait");
+        session.runLabCommand("create stale peers", "start", server.text(), "--no-wait");
         session.cluster().awaitCurrentMetaPeer(server);
     }
 

@@ -14,6 +14,7 @@ import io.stretchc.drill.random.TopologyChange;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,14 +59,15 @@ final class SimulatedOperator {
     /** Makes a planned change, and follows {@code status} until the cluster matches the topology. */
     void makeChange(RandomDrill.Change change, Phase phase) throws DrillException {
         String site = change.site().text();
+        session.progress().begin(DrillPhase.CHANGE, change.title());
         if (change.kind() == TopologyChange.MAINTENANCE) {
             drainAndRestart(site, faultsOf(phase));
         } else if (!session.topologyFile().editIfValid(draft -> draft.change(change.kind(), site), session.shell())) {
-            session.shell().report("left out, since the topology does not permit it: " + change.title());
+            session.progress().notice("Skipping this change: the topology would be invalid or unchanged");
         } else if (change.kind() == TopologyChange.UPGRADE) {
             // A lab keeps the version that it was started with, whatever its topology declares.
             runningVersion = KnownVersions.newestOfNextMinor(runningVersion).orElse(runningVersion);
-            planAndApply(List.of("--release", runningVersion.toString()), phase);
+            planAndApply(List.of("--upgrade-to", runningVersion.toString()), phase);
         } else {
             planAndApply(List.of(), phase);
         }
@@ -81,7 +83,7 @@ final class SimulatedOperator {
         String lastRefusal = "";
         for (int attempt = 0; attempt < MAX_REPEATED_REFUSALS && !faults.hasLostSite(); attempt++) {
             int appliesBefore = applyAttempts;
-            CommandResult result = planAndApplyOnce(List.of("--stop", target), faults);
+            CommandResult result = planAndApplyOnce(List.of("--drain", target), faults);
             boolean planRefused = result.hasExitCode(ExitCode.REFUSED) && applyAttempts == appliesBefore;
             if (result.isSuccess()) {
                 result = runOkToStop(target.equals(site) ? List.of("--site", site) : List.of(target));
@@ -94,7 +96,7 @@ final class SimulatedOperator {
                 return;
             }
             lastRefusal = result.summary();
-            session.shell().report(lastRefusal);
+            session.progress().detail(lastRefusal);
             if (planRefused && readStatus().filter(Status::isHealthy).isPresent()) {
                 target = session.labServersIn(site).stream()
                         .map(ServerName::text)
@@ -105,7 +107,8 @@ final class SimulatedOperator {
             faults.undoExpired();
         }
         if (!faults.hasLostSite()) {
-            throw DrillException.violation("Wedged: `plan --stop " + site + "` does not relieve it: " + lastRefusal);
+            throw DrillException.violation(
+                    "Site " + Messages.quote(site) + " could not be drained. The last error was:\n" + lastRefusal);
         }
     }
 
@@ -114,7 +117,7 @@ final class SimulatedOperator {
         var command = new ArrayList<>(List.of("ok-to-stop", "--singles-may-pause"));
         command.addAll(selection);
         return session.shell()
-                .run("ok to stop", session.commandLine(command), ExitCode.OK, ExitCode.DIFFERENT, ExitCode.REFUSED);
+                .run("ok-to-stop", session.commandLine(command), ExitCode.OK, ExitCode.DIFFERENT, ExitCode.REFUSED);
     }
 
     /**
@@ -143,7 +146,7 @@ final class SimulatedOperator {
             lastRefusal = result.summary();
             if (refusalsSeen.add(lastRefusal)) {
                 repeats = 0;
-                session.shell().report(lastRefusal);
+                session.progress().detail(lastRefusal);
             } else {
                 repeats++;
                 recreateStreamsThatBlockPlans();
@@ -153,12 +156,12 @@ final class SimulatedOperator {
             DrillShell.pause(RETRY_INTERVAL);
             faults.undoExpired();
         }
-        throw DrillException.violation(
-                "Wedged: `plan " + String.join(" ", arguments) + "` leads nowhere: " + lastRefusal);
+        throw DrillException.violation("The cluster is stuck: `" + ("plan " + String.join(" ", arguments)).strip()
+                + "` makes no progress. The last error was:\n" + lastRefusal);
     }
 
     /**
-     * Gives up the streams without replicas, once planning again has not helped. While the meta group counts a server
+     * Recreates the streams without replicas, once planning again has not helped. While the meta group counts a server
      * that is down, that server may still have them, and a new stream could be placed on it.
      */
     private void recreateStreamsThatBlockPlans() throws DrillException {
@@ -170,7 +173,7 @@ final class SimulatedOperator {
     /** Returns the result of {@code apply}, or that of {@code plan} if there was nothing to apply. */
     private CommandResult planAndApplyOnce(List<String> arguments, FaultInjector faults) throws DrillException {
         planAttempts++;
-        String name = arguments.isEmpty() ? "due" : arguments.get(0).replaceFirst("^-+", "");
+        String name = arguments.isEmpty() ? "next" : arguments.get(0).replaceFirst("^-+", "");
         Path planFile = session.outputDirectory().resolve(planAttempts + "-" + name + "-plan.yaml");
         var command = new ArrayList<>(List.of("plan"));
         command.addAll(arguments);
@@ -221,7 +224,7 @@ final class SimulatedOperator {
                     return;
                 }
                 lastStatus = status.state() + ": " + status.headline();
-                session.shell().report(lastStatus);
+                session.progress().detail(lastStatus);
                 if (!status.serversWithoutStandIn().isEmpty()) {
                     declareStandIns(status.serversWithoutStandIn());
                     planAndApply(List.of(), phase);
@@ -234,8 +237,8 @@ final class SimulatedOperator {
             DrillShell.pause(RETRY_INTERVAL);
             faultsOf(phase).undoExpired();
         }
-        throw DrillException.violation("Wedged: `status` was followed for " + WEDGE_TIMEOUT.toMinutes()
-                + " minutes and still says " + lastStatus);
+        throw DrillException.violation("The cluster is stuck: it is not healthy after following `status` for "
+                + WEDGE_TIMEOUT.toMinutes() + " minutes. The last status was:\n" + lastStatus);
     }
 
     private List<String> statusCommand() {
@@ -254,7 +257,7 @@ final class SimulatedOperator {
 
     private void declareStandIns(List<String> servers) throws DrillException {
         if (!servers.isEmpty()) {
-            session.shell().report("declaring stand-ins for " + String.join(", ", servers));
+            session.progress().detail("Declaring stand-ins for " + String.join(", ", servers));
             session.topologyFile().edit(draft -> draft.declareStandIns(servers));
         }
     }
@@ -280,7 +283,7 @@ final class SimulatedOperator {
             return;
         }
         String names = affected.stream().map(RandomDrillStream::name).collect(Collectors.joining(", "));
-        session.shell().report("no copy is left; created anew: " + names);
+        session.progress().detail("Recreating streams that have no replica left: " + names);
         DrillCluster cluster = session.cluster();
         affected.forEach(stream -> cluster.request("STREAM.DELETE." + stream.name(), ""));
         session.streams().create(affected);

@@ -51,11 +51,17 @@ record SiteLossScript(
 
     @Override
     public String subtitle(DrillTarget target) {
-        String loss = "without " + target.site();
-        if (withBackup) {
-            return loss + ", from a backup";
+        if (failback == Failback.REJOIN) {
+            return "temporary outage of " + target.label();
         }
-        return failback == Failback.REBUILD_WITH_SAME_NAMES ? loss + ", and back under its old names" : loss;
+        String loss = "permanent loss of " + target.label();
+        if (withBackup) {
+            return loss + ", restore from a backup";
+        }
+        if (initialChange == TopologyChange.FIVE_REPLICAS) {
+            return loss + ", with an R5 stream";
+        }
+        return failback == Failback.REBUILD_WITH_SAME_NAMES ? loss + ", rebuilt with the same names" : loss;
     }
 
     @Override
@@ -74,17 +80,20 @@ record SiteLossScript(
         session.warmUp();
         var failover = new ArrayList<>(List.of(failoverScenario, "--lost", site));
         if (withBackup) {
+            session.progress().begin(DrillPhase.BACK_UP);
             String backups = session.backupDirectory().toString();
             failover.addAll(List.of("--backups", backups));
             session.shell().runOrFail("backup", session.commandLine(List.of("backup"), "--out", backups));
             DrillShell.pause(WRITE_TIME_AFTER_BACKUP);
         }
         session.killSite();
+        session.beginInTarget(DrillPhase.FAIL_OVER);
         if (!session.planAndApply(failover.toArray(String[]::new))) {
             startSiteManually(session, site);
             return;
         }
         session.hold();
+        session.beginInTarget(failback == Failback.REJOIN ? DrillPhase.REJOIN : DrillPhase.REBUILD);
         if (failback == Failback.REJOIN) {
             session.planAndApplyFailback("return", "--site", site);
         } else if (failback == Failback.REBUILD && hasReplacements(session)) {
@@ -104,10 +113,9 @@ record SiteLossScript(
 
     /** Starts the site with its data, which is the only remedy on a version without temporary failover. */
     static void startSiteManually(DrillSession session, String site) throws DrillException {
-        session.shell()
-                .report("nats-server " + session.version() + " cannot bridge an absence: the site is started by hand");
+        session.beginInTarget(DrillPhase.START_WITHOUT_FAILOVER);
         session.hold();
-        session.runLabCommand("site back by hand", "start", site);
+        session.runLabCommand("start", "start", site);
         session.mark(Milestone.Kind.STARTED_MANUALLY);
     }
 }

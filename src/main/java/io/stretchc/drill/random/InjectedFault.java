@@ -1,7 +1,5 @@
 package io.stretchc.drill.random;
 
-import java.util.Locale;
-
 /**
  * A fault that a random drill injects while a plan is applied.
  *
@@ -18,7 +16,7 @@ public record InjectedFault(Kind kind, Phase phase, int progressPercent, String 
         SECOND
     }
 
-    /** The kinds of faults. Their names are printed, and their order decides which one a seed selects. */
+    /** The kinds of faults. Their order decides which one a seed selects. */
     public enum Kind {
         /** {@code apply} is killed and started again. */
         KILL_APPLY,
@@ -46,9 +44,23 @@ public record InjectedFault(Kind kind, Phase phase, int progressPercent, String 
         REMOVE_PEER
     }
 
-    /** Describes the fault without its timing, such as {@code pause us_1 for 5 s}. */
-    String title() {
-        return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+    /** Describes the fault without its timing, such as {@code pause server us_1 for 5 s}. */
+    public String title() {
+        String action = switch (kind) {
+            case KILL_APPLY -> "kill apply";
+            case PAUSE -> "pause server";
+            case RESTART -> "restart server";
+            case WIPE -> "wipe the store of server";
+            case LATE_RETURN -> "start lost server";
+            case CREATE_STREAM -> "create stream";
+            case DELETE_STREAM -> "delete stream";
+            case FULL_DISK -> "fill the disk of server";
+            case LOSE_SITE -> "kill site";
+            case MOVE_LEADERS -> "make all leaders step down";
+            case EDIT_STREAM -> "change the replica count of stream";
+            case REMOVE_PEER -> "remove a peer of stream";
+        };
+        return action
                 + (target.isEmpty() ? "" : " " + target)
                 + (durationSeconds == 0 ? "" : " for " + durationSeconds + " s");
     }

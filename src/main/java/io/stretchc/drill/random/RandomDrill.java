@@ -4,7 +4,6 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The script of a random drill: its streams, what is lost or changed, and the injected faults. The seed and the
@@ -38,9 +37,9 @@ public record RandomDrill(
      * @param site the affected site, if the change concerns servers
      */
     public record Change(TopologyChange kind, SiteName site) {
-        /** Describes the change, such as {@code grow in us}. */
+        /** Describes the change, such as {@code add a server to site us}. */
         public String title() {
-            return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " in " + site;
+            return kind.describe("site " + site);
         }
     }
 
@@ -70,10 +69,10 @@ public record RandomDrill(
     /** Describes one of this drill's faults with its timing. */
     public String describe(InjectedFault fault) {
         String phase = switch (fault.phase()) {
-            case FIRST -> plannedChange ? "first change" : "way out";
-            case SECOND -> plannedChange ? "second change" : "way back";
+            case FIRST -> plannedChange ? "first change" : "failover";
+            case SECOND -> plannedChange ? "second change" : "failback";
         };
-        return fault.title() + " at " + fault.progressPercent() + " % of the " + phase;
+        return fault.title() + " at " + fault.progressPercent() + "% of the " + phase;
     }
 
     /** Returns a stream without traffic, for another client to create or delete. */

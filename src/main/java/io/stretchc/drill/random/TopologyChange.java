@@ -1,8 +1,8 @@
 package io.stretchc.drill.random;
 
 /**
- * A planned change that a drill can make. All but {@link #MAINTENANCE} edit the topology. The names are printed, and
- * their order decides which one a seed selects.
+ * A planned change that a drill can make. All but {@link #MAINTENANCE} edit the topology. Their order decides which one
+ * a seed selects.
  */
 public enum TopologyChange {
     /** A site gets another server. */
@@ -32,5 +32,29 @@ public enum TopologyChange {
     /** All servers are upgraded to the newest patch of the next minor version. */
     UPGRADE,
     /** A site is drained, stopped and started again. */
-    MAINTENANCE
+    MAINTENANCE;
+
+    /**
+     * Describes the change as an instruction.
+     *
+     * @param site names the site that a change of servers is made in, such as {@code site us}
+     */
+    public String describe(String site) {
+        return switch (this) {
+            case GROW -> "add a server to " + site;
+            case RENAME -> "rename a server in " + site;
+            case RETAG -> "swap the tags of two servers in " + site;
+            case READDRESS -> "change the ports of a server in " + site;
+            case MOVE_SITE -> "replace all servers in " + site;
+            case THIRD_SITE -> "add a third site";
+            case FIVE_REPLICAS -> "add an R5 stream";
+            case SHRINK -> "remove a server from " + site;
+            case REPLICAS -> "change the replica count of a stream";
+            case PLACEMENT -> "change the placement of a stream";
+            case ACCOUNT -> "add an account";
+            case LIMIT -> "set an account limit";
+            case UPGRADE -> "upgrade nats-server";
+            case MAINTENANCE -> "drain and restart " + site;
+        };
+    }
 }

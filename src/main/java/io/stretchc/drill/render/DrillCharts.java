@@ -3,6 +3,7 @@ package io.stretchc.drill.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rto;
+import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class DrillCharts {
     /** One horizontal bar that splits the recovery time into its phases. */
     record RecoveryChart(
             @JsonProperty("total") String total,
+            @JsonProperty("explanation") String explanation,
             @JsonProperty("full_replication") String fullReplication,
             @JsonProperty("segments") List<Segment> segments,
             @JsonProperty("ticks") List<Tick> ticks) {}
@@ -77,10 +79,10 @@ final class DrillCharts {
 
     static RecoveryChart recoveryChart(Rto rto) {
         var phases = new LinkedHashMap<String, Long>();
-        phases.put("to notice the loss", rto.detection());
-        phases.put("to make the plan", rto.planning());
-        phases.put("to elect a meta leader", rto.metaElection());
-        phases.put("to bring the streams back", rto.streamRecovery());
+        phases.put("Failure detection", rto.detection());
+        phases.put("Planning", rto.planning());
+        phases.put("Meta leader election", rto.metaElection());
+        phases.put("Stream recovery", rto.streamRecovery());
         double pixelsPerNano = (double) CHART_WIDTH / Math.max(1, rto.total());
         var segments = new ArrayList<Segment>();
         long start = 0;
@@ -95,20 +97,21 @@ final class DrillCharts {
             start += nanos;
         }
         return new RecoveryChart(
-                (rto.allStreamsRecovered() ? "" : "more than ") + Messages.formatSeconds(rto.total()),
+                DrillText.formatRto(rto),
+                DrillText.explainRto(rto),
                 Messages.formatSeconds(rto.fullReplication()),
                 segments,
                 ticks(0, rto.total() / 1e9, 0));
     }
 
     /** The time axis of a stream's chart is zero where the disruption began. */
-    static StreamChart streamChart(StreamTimeline stream, List<Milestone> milestones) {
+    static StreamChart streamChart(String account, StreamTimeline stream, List<Milestone> milestones) {
         int seconds = stream.acksPerSecond().size();
         double pixelsPerSecond = (double) (CHART_WIDTH - CHART_LEFT) / Math.max(1, seconds);
         int scale = chooseScale(stream.acksPerSecond());
         double disruptionSecond = Milestone.disruptionTime(milestones).orElse(0L) / 1e9;
         return new StreamChart(
-                Messages.escapeControls(stream.name()),
+                Messages.escapeControls(StreamLabel.of(account, stream.name())),
                 stream.acked(),
                 DrillText.describeOutage(stream),
                 scale,

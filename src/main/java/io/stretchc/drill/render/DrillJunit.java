@@ -45,11 +45,11 @@ public final class DrillJunit {
     private static TestSuite testSuite(DrillReport report) {
         var cases = new ArrayList<TestCase>();
         for (Stage stage : report.stages()) {
-            String failure = stage.asExpected() ? "" : "exit code " + stage.exitCode();
+            String failure = stage.asExpected() ? "" : "exited with code " + stage.exitCode();
             cases.add(testCase(stage.name(), stage.nanos(), failure, stage.output()));
         }
         cases.add(testCase(
-                "outcome",
+                "result",
                 0,
                 report.outcome().isSuccess() ? "" : report.outcome().title(),
                 report.failures()));

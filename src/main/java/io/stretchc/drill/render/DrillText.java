@@ -4,126 +4,165 @@ import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
+import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
-import io.stretchc.render.TextLines;
 import io.stretchc.render.TextTable;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders a drill for a terminal, and many drills as a table. */
+/** Renders a drill for a terminal, and many drills as a table. All times are in seconds. */
 public final class DrillText {
+    private static final String NOT_APPLICABLE = "-";
+
     private DrillText() {}
 
+    /** Renders the outcome, the RTO and the RPO, then the details and the failures. */
     public static String of(DrillReport report, Screen screen) {
-        var text = new TextLines();
-        String subtitle = Messages.escapeControls(report.subtitle());
-        String outcome = report.outcome().title();
-        text.addLine(
-                "%s, nats-server %s, %s %s: %s.",
-                Messages.escapeControls(report.cluster()), report.version(), report.scenario(), subtitle, outcome);
-        report.failures().forEach(f -> text.add(screen.wrapParagraph("  ! ", "    ", Messages.escapeControls(f))));
-        var columns = screen.newTable().addRow("technique", report.technique().isEmpty() ? "none" : report.technique());
+        String headline = "Drill " + report.outcome().title() + ": " + Messages.escapeControls(report.subtitle());
+        return Stream.of(
+                        screen.wrapLines(headline + "\n"),
+                        objectives(report, screen),
+                        details(report, screen),
+                        streams(report, screen),
+                        failures("", report, screen))
+                .filter(section -> !section.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String objectives(DrillReport report, Screen screen) {
+        TextTable table = screen.newTable();
         Rto rto = report.rto();
         if (rto != null) {
-            String qualifier = rto.allStreamsRecovered() ? "" : "more than ";
-            columns.addRow(
-                    "RTO",
-                    qualifier + Messages.formatSeconds(rto.total()) + " until every stream accepted messages again");
-            columns.addRow(
-                    "",
-                    "detection " + Messages.formatSeconds(rto.detection()) + ", plan "
-                            + Messages.formatSeconds(rto.planning())
-                            + ", meta leader " + Messages.formatSeconds(rto.metaElection()) + ", streams "
-                            + Messages.formatSeconds(rto.streamRecovery()));
-            columns.addRow("healthy again", Messages.formatSeconds(rto.fullReplication()) + " after the loss");
+            table.addRow("RTO", formatRto(rto), explainRto(rto));
         }
-        Rpo rpo = report.rpo();
-        if (rpo != null) {
-            columns.addRow("RPO", describeRpo(rpo));
+        return table.addRow("RPO", formatRpo(report), explainRpo(report)).render("");
+    }
+
+    private static String details(DrillReport report, Screen screen) {
+        TextTable table = screen.newTable();
+        table.addRow("Scenario:", report.scenario());
+        table.addRow("Cluster:", Messages.escapeControls(report.cluster()) + " (nats-server " + report.version() + ")");
+        if (!report.technique().isEmpty()) {
+            table.addRow("Quorum technique:", report.technique());
         }
-        report.appliedPlans().forEach(a -> columns.addRow("apply " + a.scenario(), describeApply(a)));
-        text.add(columns.render("  "));
+        Rto rto = report.rto();
+        if (rto != null) {
+            table.addRow("RTO breakdown:", describePhases(rto));
+        }
+        if (rto != null && report.outcome().isSuccess()) {
+            table.addRow("Fully replicated:", Messages.formatSeconds(rto.fullReplication()) + " after the failure");
+        }
+        report.appliedPlans().forEach(plan -> table.addRow("Plan " + plan.scenario() + ":", describeApply(plan)));
+        return table.render("");
+    }
+
+    private static String describePhases(Rto rto) {
+        return Messages.format(
+                "detection %s, plan %s, election %s, streams %s",
+                Messages.formatSeconds(rto.detection()),
+                Messages.formatSeconds(rto.planning()),
+                Messages.formatSeconds(rto.metaElection()),
+                Messages.formatSeconds(rto.streamRecovery()));
+    }
+
+    private static String streams(DrillReport report, Screen screen) {
+        if (report.streams().isEmpty()) {
+            return "";
+        }
+        TextTable table = screen.newTable().addRow("STREAM", "ACKED", "LONGEST WRITE OUTAGE");
         for (StreamTimeline stream : report.streams()) {
-            String name = Messages.escapeControls(stream.name());
-            text.addLine(
-                    "  %s: %s acknowledged, longest without an ack %s", name, stream.acked(), describeOutage(stream));
+            table.addRow(
+                    Messages.escapeControls(StreamLabel.of(report.account(), stream.name())),
+                    Messages.formatNumber(stream.acked()),
+                    describeOutage(stream));
+        }
+        return table.render("");
+    }
+
+    /** Renders each failure, with the command output that belongs to it indented below. */
+    private static String failures(String prefix, DrillReport report, Screen screen) {
+        var text = new StringBuilder();
+        for (String failure : report.failures()) {
+            text.append("FAIL: ")
+                    .append(prefix)
+                    .append(failure.lines().map(Messages::escapeControls).collect(Collectors.joining("\n    ")))
+                    .append('\n');
         }
         return screen.wrapLines(text.toString());
     }
 
     /** Renders a table with one row for each drill, followed by their failures. */
     public static String table(List<DrillReport> reports, Screen screen) {
-        TextTable table = screen.newTable();
-        table.addRow(
-                "version",
-                "scenario",
-                "technique",
-                "outcome",
-                "detect",
-                "plan",
-                "meta",
-                "streams",
-                "RTO",
-                "whole",
-                "lost",
-                "added");
+        TextTable table = screen.newTable()
+                .addRow("VERSION", "SCENARIO", "RESULT", "RTO", "RPO", "LOST", "FULLY REPLICATED", "TECHNIQUE");
+        var failures = new ArrayList<String>();
         for (DrillReport report : reports) {
-            var cells = new ArrayList<>(List.of(report.version(), report.scenario()));
-            cells.add(report.technique().isEmpty() ? "-" : report.technique());
-            cells.add(report.outcome().title());
             Rto rto = report.rto();
-            if (rto == null) {
-                cells.addAll(Collections.nCopies(6, "-"));
-            } else {
-                Stream.of(
-                                rto.detection(),
-                                rto.planning(),
-                                rto.metaElection(),
-                                rto.streamRecovery(),
-                                rto.total(),
-                                rto.fullReplication())
-                        .forEach(t -> cells.add(Messages.formatSeconds(t)));
+            Rpo rpo = report.rpo();
+            table.addRow(
+                    report.version(),
+                    report.scenario(),
+                    report.outcome().title(),
+                    rto == null ? NOT_APPLICABLE : formatRto(rto),
+                    formatRpo(report),
+                    rpo == null ? NOT_APPLICABLE : Messages.formatNumber(rpo.lost()),
+                    rto == null || !report.outcome().isSuccess()
+                            ? NOT_APPLICABLE
+                            : Messages.formatSeconds(rto.fullReplication()),
+                    report.technique().isEmpty() ? NOT_APPLICABLE : report.technique());
+            if (!report.failures().isEmpty()) {
+                failures.add("\n" + failures(report.scenario() + " on " + report.version() + ": ", report, screen));
             }
-            cells.add(report.rpo() == null ? "-" : String.valueOf(report.rpo().lost()));
-            long addedMillis = report.appliedPlans().isEmpty()
-                    ? AppliedPlan.UNKNOWN
-                    : report.appliedPlans().get(0).addedMillis();
-            cells.add(addedMillis < 0 ? "-" : addedMillis + " ms");
-            table.addRow(cells.toArray(String[]::new));
         }
-        var text = new StringBuilder(table.render(""));
-        for (DrillReport report : reports) {
-            String drill = report.version() + " " + report.scenario() + ": ";
-            report.failures()
-                    .forEach(
-                            f -> text.append(screen.wrapParagraph("  ! ", "    ", drill + Messages.escapeControls(f))));
-        }
-        return text.toString();
+        return table.render("") + String.join("", failures);
     }
 
-    private static String describeRpo(Rpo rpo) {
-        if (rpo.lost() == 0) {
-            return "0 messages lost";
+    static String formatRto(Rto rto) {
+        return (rto.allStreamsRecovered() ? "" : "over ") + Messages.formatSeconds(rto.total());
+    }
+
+    static String explainRto(Rto rto) {
+        return rto.allStreamsRecovered()
+                ? "from the failure until all streams accepted writes again"
+                : "some streams still rejected writes when the drill ended";
+    }
+
+    static String formatRpo(DrillReport report) {
+        Rpo rpo = report.rpo();
+        return rpo == null ? "unknown" : Messages.formatSeconds(Math.round(rpo.seconds() * 1e9));
+    }
+
+    static String explainRpo(DrillReport report) {
+        Rpo rpo = report.rpo();
+        if (rpo == null) {
+            return "the drill stopped before the audit";
         }
-        return Messages.format(
-                "%s messages lost, %s; survivors held or acknowledged %s of them",
-                rpo.lost(), Messages.formatSeconds(Math.round(rpo.seconds() * 1e9)), rpo.lostUnexpectedly());
+        String lost = Messages.formatNumber(rpo.lost()) + " of " + Messages.formatNumber(report.acknowledgedMessages())
+                + " acknowledged messages lost";
+        if (rpo.lostUnexpectedly() > 0) {
+            return lost + ", " + Messages.formatNumber(rpo.lostUnexpectedly()) + " unexpectedly";
+        }
+        return rpo.lost() == 0 ? lost : lost + "; no surviving replica had them";
     }
 
     static String describeApply(AppliedPlan apply) {
-        return Messages.formatSeconds(apply.millis() * 1_000_000) + " in "
-                + apply.steps().size() + " steps"
-                + (apply.isOverheadKnown() ? "; stretchc added " + apply.addedMillis() + " ms" : "")
-                + (apply.kills() == 0 ? "" : ", killed " + apply.kills() + " times")
-                + (apply.attempts() < 2 ? "" : ", in " + apply.attempts() + " tries");
+        return Messages.formatCount(apply.steps().size(), "step") + " in " + formatMillis(apply.millis())
+                + (apply.isOverheadKnown() ? " (stretchc overhead " + formatMillis(apply.addedMillis()) + ")" : "")
+                + (apply.kills() == 0 ? "" : ", " + Messages.formatCount(apply.kills(), "interruption"))
+                + (apply.attempts() < 2 ? "" : ", " + apply.attempts() + " attempts");
     }
 
     static String describeOutage(StreamTimeline stream) {
         return Messages.formatSeconds(stream.longestOutage().nanos())
-                + (stream.longestOutage().ended() ? "" : ", until the end");
+                + (stream.longestOutage().ended() ? "" : " (until the end of the drill)");
+    }
+
+    private static String formatMillis(long millis) {
+        return Messages.formatSeconds(Duration.ofMillis(millis).toNanos());
     }
 }

@@ -5,7 +5,6 @@ import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Milestone;
-import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.drill.report.Stage;
 import io.stretchc.platform.json.JsonResult;
@@ -16,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Renders a drill as one HTML page: how long clients waited and for what, what was lost, and the commands to repeat it.
@@ -34,6 +32,7 @@ public final class HtmlDrill {
      */
     private record Page(
             @JsonProperty("headline") String headline,
+            @JsonProperty("scenario") String scenario,
             @JsonProperty("cluster") String cluster,
             @JsonProperty("version") String version,
             @JsonProperty("technique") String technique,
@@ -41,11 +40,11 @@ public final class HtmlDrill {
             @JsonProperty("rate") int rate,
             @JsonProperty("kill_apply") boolean killApply,
             @JsonProperty("outcome") String outcome,
+            @JsonProperty("passed") boolean passed,
             @JsonProperty("badge") String badge,
             @JsonProperty("failures") List<String> failures,
-            @JsonProperty("lost_messages") String lostMessages,
-            @JsonProperty("lost_explanation") String lostExplanation,
-            @JsonProperty("reading_minutes") int readingMinutes,
+            @JsonProperty("rpo") String rpo,
+            @JsonProperty("rpo_explanation") String rpoExplanation,
             @JsonProperty("recovery") List<DrillCharts.RecoveryChart> recovery,
             @JsonProperty("milestones") List<MilestoneRow> milestones,
             @JsonProperty("streams") List<DrillCharts.StreamChart> streams,
@@ -83,14 +82,15 @@ public final class HtmlDrill {
 
     public static String render(DrillReport report, HtmlTemplate template) {
         Rto rto = report.rto();
-        Rpo rpo = report.rpo();
+
         List<DrillCharts.StreamChart> streams = report.streams().stream()
                 .sorted(Comparator.comparingLong(
                         stream -> -stream.longestOutage().nanos()))
-                .map(stream -> DrillCharts.streamChart(stream, report.milestones()))
+                .map(stream -> DrillCharts.streamChart(report.account(), stream, report.milestones()))
                 .toList();
         var page = new Page(
-                "Drill: " + report.scenario() + " " + Messages.escapeControls(report.subtitle()),
+                "Drill: " + Messages.escapeControls(report.subtitle()),
+                report.scenario(),
                 Messages.escapeControls(report.cluster()),
                 report.version(),
                 report.technique().isEmpty() ? "none" : report.technique(),
@@ -98,31 +98,19 @@ public final class HtmlDrill {
                 report.rate(),
                 report.killApply(),
                 report.outcome().title(),
+                report.outcome().isSuccess(),
                 report.outcome().isSuccess() ? "safe" : "failed",
-                report.failures().stream().map(Messages::escapeControls).toList(),
-                rpo == null ? "?" : String.valueOf(rpo.lost()),
-                explainLostMessages(rpo),
-                report.planReadingMinutes(),
+                report.failures().stream()
+                        .map(failure -> Messages.escapeControls(failure.replace('\n', ' ')))
+                        .toList(),
+                DrillText.formatRpo(report),
+                DrillText.explainRpo(report),
                 rto == null ? List.of() : List.of(DrillCharts.recoveryChart(rto)),
                 milestoneRows(report.milestones()),
                 streams,
                 report.appliedPlans().stream().map(HtmlDrill::planRow).toList(),
                 report.stages().stream().map(HtmlDrill::stageBlock).toList());
         return template.render(JsonResult.toMap(page));
-    }
-
-    private static String explainLostMessages(@Nullable Rpo rpo) {
-        if (rpo == null) {
-            return "messages lost: the drill did not get as far as the audit";
-        }
-        if (rpo.lost() == 0) {
-            return "acknowledged messages lost";
-        }
-        String survivors = rpo.lostUnexpectedly() == 0
-                ? "no survivor had them"
-                : "survivors had, or acknowledged, " + rpo.lostUnexpectedly() + " of them";
-        return String.format(
-                Locale.ROOT, "acknowledged messages lost, sent within %.1f s; %s", rpo.seconds(), survivors);
     }
 
     private static List<MilestoneRow> milestoneRows(List<Milestone> milestones) {
@@ -147,11 +135,11 @@ public final class HtmlDrill {
 
     private static StepRow stepRow(AppliedPlan.StepTime step) {
         String result = switch (step.completion()) {
-            case CALLED -> "done";
-            case HELD -> "already holds";
-            case SEEN -> "seen";
-            case DECLINED -> "declined";
-            case DELETED -> "deleted";
+            case CALLED, SEEN -> "ok";
+            case HELD -> "skipped (no change)";
+
+            case DECLINED -> "skipped (declined)";
+            case DELETED -> "skipped (stream deleted)";
         };
         return new StepRow(Messages.escapeControls(step.step()), formatMillis(step.millis()), result);
     }

@@ -9,21 +9,23 @@ import org.jspecify.annotations.Nullable;
  * The results of a drill.
  *
  * @param scenario the name of the scenario, such as {@code recover}
+ * @param account the account of the streams; empty if it is unknown
  * @param version the nats-server version
  * @param technique how the meta group regained its quorum; empty if no plan was created
- * @param subtitle the words that follow the scenario's name in titles, such as {@code without us}
+ * @param subtitle describes the drill in titles, such as {@code permanent loss of site us}
  * @param startedAt when the load began, in RFC 3339 format; empty if it did not
  * @param killApply whether {@code apply} was killed at every step
  * @param rate messages per second
- * @param planReadingMinutes the estimated time that an operator needs to read the first plan, which a drill does not
- *     wait for; 0 if there is no plan
- * @param failures what went wrong, one sentence each
+ * @param planReadingMinutes an estimate of the time to read the first plan, which only the JSON has because it is
+ *     not measured; 0 if there is no plan
+ * @param failures what went wrong, each as a sentence that lines of command output may follow
  * @param rto null if no server was killed
  * @param rpo null if the drill ended before the audit
  */
 public record DrillReport(
         String scenario,
         String cluster,
+        String account,
         String version,
         String technique,
         String subtitle,
@@ -39,6 +41,11 @@ public record DrillReport(
         List<AppliedPlan> appliedPlans,
         List<Stage> stages,
         List<StreamTimeline> streams) {
+    /** Counts the messages that all streams have acknowledged. */
+    public long acknowledgedMessages() {
+        return streams.stream().mapToLong(StreamTimeline::acked).sum();
+    }
+
     /** How a drill ended. */
     public enum Outcome {
         /** All commands succeeded, and all guarantees held. */
@@ -64,9 +71,9 @@ public record DrillReport(
         public String title() {
             return switch (this) {
                 case PASSED -> "passed";
-                case REFUSED_AS_EXPECTED -> "refused, as this version must";
-                case GUARANTEE_VIOLATED -> "broken";
-                case STOPPED -> "stopped";
+                case REFUSED_AS_EXPECTED -> "passed (failover refused, as expected)";
+                case GUARANTEE_VIOLATED -> "failed (guarantee violated)";
+                case STOPPED -> "failed (did not finish)";
             };
         }
     }

@@ -22,37 +22,37 @@ public record Milestone(Kind kind, long at) {
     public enum Kind {
         /** The site or server was killed. */
         @JsonProperty("killed")
-        KILLED("the site is killed"),
+        KILLED("Servers killed"),
         /** A planned change of a healthy cluster began. */
         @JsonProperty("changed")
-        CHANGE_STARTED("the change begins"),
+        CHANGE_STARTED("Change started"),
         /** The loss became visible in observations. */
         @JsonProperty("detected")
-        DETECTED("the loss is noticed"),
+        DETECTED("Failure detected"),
         /** The plan for the failover or the change was created. */
         @JsonProperty("planned")
-        PLANNED("the plan is ready"),
+        PLANNED("Plan created"),
         /** The meta group had a leader again. */
         @JsonProperty("meta_leader")
-        META_LEADER_ELECTED("a meta leader is elected"),
+        META_LEADER_ELECTED("Meta leader elected"),
         /** The plan for the failover or the change was applied. */
         @JsonProperty("applied")
-        APPLIED("the plan is carried out"),
+        APPLIED("Plan applied"),
         /** Servers were started without a plan. */
         @JsonProperty("started")
-        STARTED_MANUALLY("servers are started by hand"),
+        STARTED_MANUALLY("Servers started manually"),
         /** The failback plan was created. */
         @JsonProperty("back_planned")
-        FAILBACK_PLANNED("the plan for the way back is ready"),
+        FAILBACK_PLANNED("Failback plan created"),
         /** The failback plan was applied. */
         @JsonProperty("back")
-        FAILBACK_APPLIED("the site is back"),
+        FAILBACK_APPLIED("Failback complete"),
         /** The invariants were checked. */
         @JsonProperty("verified")
-        VERIFIED("the cluster is verified"),
+        VERIFIED("Cluster verified"),
         /** The load was stopped. */
         @JsonProperty("ended")
-        LOAD_ENDED("the load ends");
+        LOAD_ENDED("Load stopped");
 
         private final String title;
 

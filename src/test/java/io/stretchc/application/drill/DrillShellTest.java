@@ -6,14 +6,12 @@ import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
-import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -57,25 +55,5 @@ class DrillShellTest {
         assertThat(err.toString()).contains("us_1");
         assertThat(new CommandResult(List.of(), 0, "", err.toString()).summary())
                 .isEqualTo("result");
-    }
-
-    /** Advances only when it is told to pause. */
-    private static final class SteppedClock implements Clock {
-        private long nanos;
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH.plusNanos(nanos);
-        }
-
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public void pause(Duration duration) {
-            nanos += duration.toNanos();
-        }
     }
 }

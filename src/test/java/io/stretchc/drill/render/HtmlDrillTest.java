@@ -53,7 +53,9 @@ class HtmlDrillTest {
         String page =
                 HtmlDrill.render(Drills.report(DrillReport.Outcome.PASSED, "STRETCH"), HtmlPlanTest.template("drill"));
 
-        assertThat(page).contains("<dt>14.1 s</dt>", "<dt>+ 3 min</dt>", "2.5 s", "7.0 s");
+        assertThat(page)
+                .contains("<dt>RTO 14.1 s</dt>", "<dt>RPO 0.9 s</dt>", "2.5 s", "7.0 s")
+                .doesNotContain("3 min");
     }
 
     @Test
@@ -70,9 +72,18 @@ class HtmlDrillTest {
     void textTableAndJsonShowTheSameFigures() {
         DrillReport report = Drills.report(DrillReport.Outcome.PASSED, "STRETCH");
 
-        golden("drill-report.txt").assertMatches(DrillText.of(report, Screen.FILE));
-        assertThat(DrillText.table(List.of(report), Screen.FILE)).contains("2.10.27", "14.1 s", "420 ms");
+        golden("drill-report.txt")
+                .assertMatches(
+                        DrillText.of(report, Screen.FILE) + "\n" + DrillText.table(List.of(report), Screen.FILE));
+        assertThat(DrillText.table(List.of(report), Screen.FILE)).contains("2.10.27", "14.1 s", "0.9 s");
         assertThat(DrillView.json(report))
                 .contains("\"outcome\" : \"passed\"", "\"lost_though_held\" : 0", "\"total\" : 14.1");
+    }
+
+    @Test
+    void textOfAFailedDrillEndsWithTheFailureAndItsOutput() {
+        DrillReport report = Drills.report(DrillReport.Outcome.STOPPED, "STRETCH");
+
+        golden("drill-failed.txt").assertMatches(DrillText.of(report, new Screen(80, /* colour= */ false)));
     }
 }

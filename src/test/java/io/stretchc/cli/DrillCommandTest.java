@@ -1,0 +1,39 @@
+package io.stretchc.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.application.session.ExitCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the drill commands as far as they get without starting a lab. */
+class DrillCommandTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"drill missing.yaml --scenario recover", "drill matrix missing.yaml", "drill random missing.yaml"
+            })
+    void aMissingTopologyIsInvalidInput(String commandLine) {
+        Invocation run = Invocation.of(commandLine.split(" ", -1));
+
+        assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.INVALID.number());
+        assertThat(run.err()).contains("missing.yaml");
+    }
+
+    @Test
+    void anUnknownSiteIsRejectedWithTheKnownOnes() {
+        Invocation run = Invocation.of("drill", "topologies/stretch.yaml", "--scenario", "recover", "--lost", "mars");
+
+        assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.INVALID.number());
+        assertThat(run.err()).contains("`mars`", "`emea`", "`us`");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--count", "--nights"})
+    void bothNamesSetTheNumberOfRandomDrills(String option) {
+        assertThat(Invocation.of("drill", "random", "missing.yaml", option, "0").exit())
+                .isEqualTo(ExitCode.USAGE.number());
+        assertThat(Invocation.of("drill", "random", "missing.yaml", option, "2").exit())
+                .isEqualTo(ExitCode.INVALID.number());
+    }
+}
