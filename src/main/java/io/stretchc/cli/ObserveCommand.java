@@ -25,10 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "observe",
         description = {
-            "Observe a live cluster and write a snapshot of its state.",
-            "Changes nothing. Needs a login to the system account: from the options below, else from a"
-                    + " running lab of the topology, else from the topology's own users, else from the selected"
-                    + " context of the nats CLI."
+            "Save the state of a live cluster as a snapshot file.",
+            "Makes no changes. Needs credentials for the system account."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -43,7 +41,7 @@ final class ObserveCommand extends AbstractCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "TOPOLOGY",
-            description = "Topology file, which says which servers should answer.")
+            description = "Topology file, which lists the servers to expect.")
     private @Nullable String topologyFile;
 
     @Option(
@@ -55,7 +53,7 @@ final class ObserveCommand extends AbstractCommand {
     @Option(
             names = "--archive",
             paramLabel = "FILE",
-            description = "Read an archive of `nats audit gather` instead of a live cluster.")
+            description = "Read a `nats audit gather` archive instead of a live cluster.")
     private @Nullable Path archive;
 
     @Mixin
@@ -96,15 +94,21 @@ final class ObserveCommand extends AbstractCommand {
         long streamsWithLeader = snapshot.streams().stream()
                 .filter(s -> s.now().leader() != null)
                 .count();
-        console.say("cluster " + Messages.quote(snapshot.cluster()) + ": "
-                + Messages.formatCount(snapshot.ownClusterServers().size(), "server") + ", " + leader + " of "
-                + Messages.formatCount(snapshot.meta().size(), "member") + ", "
-                + Messages.formatCount(snapshot.streams().size(), "stream") + " (" + streamsWithLeader
-                + " with a leader), "
-                + Messages.formatCount(snapshot.gaps().size(), "gap"));
+        console.say(Messages.format(
+                """
+                Cluster `%s`: %s [server|servers] up, %s, %s meta group [peer|peers], %s [stream|streams] (%s with a
+                leader)""",
+                snapshot.cluster(),
+                snapshot.ownClusterServers().stream()
+                        .filter(s -> !s.isGreetingOnly())
+                        .count(),
+                leader,
+                snapshot.meta().size(),
+                snapshot.streams().size(),
+                streamsWithLeader));
         for (Gap gap : snapshot.gaps().stream().limit(MAX_LISTED_GAPS).toList()) {
-            console.say(
-                    "  not seen: " + Messages.sanitize(gap.subject()) + ": " + Messages.sanitizeSentence(gap.reason()));
+            console.say("  incomplete data for " + Messages.sanitize(gap.subject()) + ": "
+                    + Messages.sanitizeSentence(gap.reason()));
         }
         if (snapshot.gaps().size() > MAX_LISTED_GAPS) {
             console.say("  and " + (snapshot.gaps().size() - MAX_LISTED_GAPS) + " more");

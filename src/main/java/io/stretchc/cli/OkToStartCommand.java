@@ -15,19 +15,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ok-to-start",
         description = {
-            "Say whether a stopped server is still a member of its cluster, and so may start after a" + " boot.",
-            "Runs on the host of the server, and changes nothing. Exits with code 0 for yes, 3 if there"
-                    + " is no evidence yet, 4 if the server was replaced or removed, and 6 if the cluster cannot"
-                    + " be queried. Finds credentials like `observe`."
+            "Check whether a stopped server may start, for example after its host has booted.",
+            "Makes no changes. Run it on the server's host. Exits with code 0 if the server is still a member"
+                    + " of its cluster, 3 if that cannot be determined yet, 4 if it was replaced or removed,"
+                    + " and 6 if the cluster is unreachable."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc ok-to-start /etc/nats/servers/us_1.conf /etc/nats/topology.yaml")
 final class OkToStartCommand extends AbstractCommand {
 
-    @Parameters(
-            index = "0",
-            paramLabel = "CONFIG",
-            description = "The configuration file with which the server starts.")
+    @Parameters(index = "0", paramLabel = "CONFIG", description = "The server's configuration file.")
     private String configFile;
 
     @Parameters(

@@ -36,9 +36,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "ok-to-stop",
         description = {
-            "Say whether these servers can be stopped now, all at once, without any group losing its" + " quorum.",
-            "Changes nothing. Ends with 0 for yes and with 3 for no, so that a preStop hook or a loop"
-                    + " can wait for yes. Finds the login like `observe`."
+            "Check whether servers can be stopped together without losing quorum.",
+            "Makes no changes. Exits with code 0 if they can and 3 if they cannot, so a preStop hook or a"
+                    + " script can wait for it."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -55,28 +55,27 @@ final class OkToStopCommand extends AbstractCommand {
     @Option(
             names = "--max",
             paramLabel = "N",
-            description = "Say yes if N of them can be stopped at once, and name such a set.")
+            description = "Succeed if N of the servers can be stopped together, and print which.")
     private @Nullable Integer maxServers;
 
     @Option(
-            names = "--looks",
+            names = "--checks",
             paramLabel = "N",
-            description = "Look so many times, a second apart; the answer is yes only if it is yes in each look"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Number of consecutive checks that must pass, one second apart" + " (default: ${DEFAULT-VALUE}).")
     private int observations = 3;
 
     @Option(
             names = "--singles-may-pause",
-            description = "Streams and consumers with one replica may pause while their server is down.")
+            description = "Allow single-replica streams and consumers to be offline while their server is down.")
     private boolean singlesMayPause;
 
-    @Option(names = "--mixed-versions", description = "The servers may run different versions, as during an upgrade.")
+    @Option(names = "--mixed-versions", description = "Allow mixed server versions, as during an upgrade.")
     private boolean mixedVersions;
 
     @Option(
             names = "--then",
-            description = "Wait, after the restart, until the servers have caught up with everything they hold, in"
-                    + " --looks looks in a row.")
+            description = "Use after the restart: wait until all replicas on the servers have caught up.")
     private boolean awaitsCatchUp;
 
     @Option(
@@ -84,21 +83,27 @@ final class OkToStopCommand extends AbstractCommand {
             paramLabel = "D",
             converter = DurationConverter.class,
             defaultValue = "10m",
-            description = "Wait no longer with --then (default: ${DEFAULT-VALUE}).")
+            description = "Maximum time to wait with --then (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
 
-    @Option(names = "--format", paramLabel = "F", description = "text or json.")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text or json.")
     private ViewFormat format = ViewFormat.text;
 
     @Mixin
     private final ClusterSourceOptions source = new ClusterSourceOptions();
 
+    /** Accepts the former name of {@code --checks}. */
+    @Option(names = "--looks", paramLabel = "N", hidden = true)
+    void setLooks(int count) {
+        observations = count;
+    }
+
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
-        OptionChecks.requireAtLeast("--looks", observations, 1);
+        OptionChecks.requireAtLeast("--checks", observations, 1);
         OptionChecks.requireAtLeast("--max", maxServers, 1);
         if (!source.isLive() && awaitsCatchUp) {
-            throw new UsageException("--then waits for a live cluster, and --snapshot reads a file; use one of them.");
+            throw new UsageException("--then needs a live cluster, so it cannot be used with --snapshot");
         }
         return source.compare(
                 console,
@@ -162,9 +167,9 @@ final class OkToStopCommand extends AbstractCommand {
         PlanResult result = Planner.plan(input, new Scenario.Evacuate(chosen));
         if (result instanceof PlanResult.Refused refused) {
             Refusal first = refused.reasons().get(0);
-            console.say("No evacuation can make the stop safe now. " + first.problem() + " " + first.remedy());
+            console.say("The servers cannot be drained now. " + first.problem() + " " + first.remedy());
         } else if (result instanceof PlanResult.Planned) {
-            console.say("To make the stop safe: stretchc plan --stop " + servers.toStopArgument() + " "
+            console.say("Drain the servers first: stretchc plan --drain " + servers.toStopArgument() + " "
                     + source.clusterArguments(servers.topologyFile()));
         }
     }

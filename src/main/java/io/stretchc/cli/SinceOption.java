@@ -16,7 +16,7 @@ final class SinceOption {
     @Option(
             names = "--since",
             paramLabel = "FILE",
-            description = "An earlier snapshot: nothing that it contains may be gone or have gone back.")
+            description = "Compare with an earlier snapshot, and report lost streams, messages and acks.")
     private @Nullable String snapshotFile;
 
     /** Reads the snapshot, and checks that it is of the topology's cluster; null without {@code --since}. */
@@ -27,10 +27,12 @@ final class SinceOption {
                 && !snapshot.cluster().equals(topology.topology().backbone().name())) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    "The snapshot of --since is of the cluster " + Messages.quote(snapshot.cluster())
-                            + ", but the topology is of "
-                            + Messages.quote(topology.topology().backbone().name())
-                            + "; give a snapshot of the same cluster.");
+                    Messages.format(
+                            """
+                            the --since snapshot is from cluster `%s`, but the topology describes `%s`
+
+                            Pass a snapshot of the same cluster.""",
+                            snapshot.cluster(), topology.topology().backbone().name()));
         }
         return snapshot;
     }

@@ -13,13 +13,17 @@ import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.Guidance;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.render.ErrorText;
 import io.stretchc.render.JsonStatus;
 import io.stretchc.render.MetricsStatus;
+import io.stretchc.render.Screen;
 import io.stretchc.render.TextStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,10 +37,7 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc status}: compares the live cluster with its topology. */
 @Command(
         name = "status",
-        description = {
-            "Report the state of a live cluster, what is wrong, and which command comes next.",
-            "Changes nothing. Finds the login like `observe`."
-        },
+        description = {"Show the health of a cluster, the impact on clients, and the next step.", "Makes no changes."},
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc status topologies/stretch.yaml",
@@ -57,7 +58,7 @@ final class StatusCommand extends AbstractCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "TOPOLOGY",
-            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the lab that runs).")
+            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the running lab).")
     private @Nullable String topologyFile;
 
     @Option(
@@ -65,24 +66,26 @@ final class StatusCommand extends AbstractCommand {
             paramLabel = "SECONDS",
             arity = "0..1",
             fallbackValue = "3",
-            description = "Observe again every S seconds (default: 3) until interrupted: in place on a terminal,"
-                    + " otherwise a new block whenever something has changed.")
+            description = "Refresh at this interval (default: 3) until interrupted. In a file or a pipe, print"
+                    + " the status only when it changes.")
     private @Nullable Integer watchSeconds;
 
-    @Option(names = "--exit-code", description = "End with 3 unless the cluster is healthy.")
+    @Option(names = "--exit-code", description = "Exit with code 3 unless the cluster is healthy.")
     private boolean usesExitCode;
+
+    @Option(names = "--wide", description = "Also list every server, and every stream that has a problem.")
+    private boolean isWide;
 
     @Option(
             names = "--format",
             paramLabel = "F",
-            description = "text, json, or openmetrics: metrics for Prometheus, by way of the node exporter.")
+            description = "Output format: text, json, or openmetrics (for the Prometheus node exporter).")
     private Format format = Format.text;
 
     @Option(
             names = "--backups",
             paramLabel = "DIR",
-            description = "With openmetrics: also tell up to when the backups in this directory have the messages of"
-                    + " each stream.")
+            description = "With --format openmetrics: also report the age of each stream's backup in this directory.")
     private @Nullable String backupsDirectory;
 
     @Mixin
@@ -112,17 +115,15 @@ final class StatusCommand extends AbstractCommand {
     private void checkUsage() {
         OptionChecks.requireInRange("--watch", watchSeconds, 1, 3600);
         if (watchSeconds != null && !source.isLive()) {
-            throw new UsageException(
-                    "--watch and --snapshot cannot be used together: one observes a live cluster, the other reads a"
-                            + " file.");
+            throw new UsageException("--watch needs a live cluster, so it cannot be used with --snapshot");
         }
         if (watchSeconds != null && format == Format.openmetrics) {
             throw new UsageException(
-                    "--watch and --format openmetrics cannot be used together: a file of metrics holds one look.");
+                    "--watch cannot be used with --format openmetrics\n\nRun the command from a timer instead.");
         }
         if (backupsDirectory != null && format != Format.openmetrics) {
             throw new UsageException(
-                    "--backups needs --format openmetrics: only the metrics tell how old backups are.");
+                    "--backups needs --format openmetrics\n\nThe age of backups is reported only as a metric.");
         }
     }
 
@@ -136,7 +137,7 @@ final class StatusCommand extends AbstractCommand {
             return ExitCode.REFUSED;
         }
         ClusterStatus status = context.status(survey);
-        ReplacementResolver.of(context.topology().topology(), snapshot).notes().forEach(console::say);
+
         if (format == Format.openmetrics) {
             Instant now = console.clock().now();
             console.print(MetricsStatus.render(
@@ -177,17 +178,25 @@ final class StatusCommand extends AbstractCommand {
             String clusterArguments) {
         ClusterStatus status(Survey survey) {
             ClusterSnapshot snapshot = survey.snapshot();
-            var next = RecommendationPresenter.nextSteps(console, topology, snapshot, clusterArguments);
+            Guidance guidance = RecommendationPresenter.guidance(console, topology, snapshot, clusterArguments)
+                    .withTopologyEdits(ReplacementResolver.of(topology.topology(), snapshot)
+                            .notes());
             return StatusReader.read(
-                    topology.withCurrentNames(snapshot).topology(), survey, baseline, clusterArguments, next);
+                    topology.withCurrentNames(snapshot).topology(), survey, baseline, clusterArguments, guidance);
         }
     }
 
     private String renderFailure(String state, String reason) {
-        return format == Format.json ? JsonStatus.renderFailure(state, reason) : state + ": " + reason + "\n";
+        return format == Format.json
+                ? JsonStatus.renderFailure(state, Messages.toOneLine(reason))
+                : ErrorText.render(reason, Screen.FILE) + "\n";
     }
 
     private String render(Console console, ClusterStatus status) {
-        return format == Format.json ? JsonStatus.render(status) : new TextStatus(console.screen()).render(status);
+        if (format == Format.json) {
+            return JsonStatus.render(status);
+        }
+        return new TextStatus(console.screen(), isWide ? TextStatus.Layout.WIDE : TextStatus.Layout.COMPACT)
+                .render(status);
     }
 }

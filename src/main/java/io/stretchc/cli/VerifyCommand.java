@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Check a live cluster against the invariants of a healthy one, each with a code and evidence.",
-            "Changes nothing. Ends with 3 if an invariant is broken. Finds the login like `observe`."
+            "Run all health checks on a cluster, and print PASS, FAIL or UNKNOWN for each.",
+            "Makes no changes. Exits with code 3 if a check fails."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -47,7 +47,7 @@ final class VerifyCommand extends AbstractCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "TOPOLOGY",
-            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the lab that runs).")
+            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the running lab).")
     private @Nullable String topologyFile;
 
     @Mixin
@@ -56,15 +56,14 @@ final class VerifyCommand extends AbstractCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Compare all settings in this configuration file of a running server, or in all files of a"
-                    + " directory; may be repeated. Without it, only the settings that servers report are"
-                    + " compared.")
+            description = "A running server's configuration file, or a directory of them, to compare with the"
+                    + " topology. Repeatable. By default, only the settings that servers report are compared.")
     private List<String> configFiles = List.of();
 
-    @Option(names = "--strict", description = "End with 3 also if an invariant could not be checked.")
+    @Option(names = "--strict", description = "Also exit with code 3 if a result is UNKNOWN.")
     private boolean strict;
 
-    @Option(names = "--format", paramLabel = "F", description = "text or json.")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text or json.")
     private ViewFormat format = ViewFormat.text;
 
     @Mixin
@@ -107,7 +106,7 @@ final class VerifyCommand extends AbstractCommand {
             String clusterArguments) {
         ReplacementResolver.of(declared.topology(), snapshot).notes().forEach(console::say);
         var view = VerifyView.of(declared.topology(), findings);
-        format.print(console, view::renderJson, view::renderText);
+        format.print(console, view::renderJson, screen -> view.renderText(screen, clusterArguments));
         if (format == ViewFormat.text) {
             LiveTopology current = declared.withCurrentNames(snapshot);
             current.findFailbackAdvice(snapshot, clusterArguments).ifPresent(console::say);

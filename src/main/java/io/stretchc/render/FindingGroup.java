@@ -37,7 +37,7 @@ record FindingGroup<T>(List<T> findings, Function<T, String> message) {
 
     /** Renders {@link #listOthers} as a paragraph, or returns an empty string if there are no others. */
     String renderOthers(Screen screen, String indent, Function<T, String> label, int limit) {
-        return hasOthers() ? screen.wrapParagraph(indent, indent, "the same: " + listOthers(label, limit)) : "";
+        return hasOthers() ? screen.wrapParagraph(indent, indent, "also affected: " + listOthers(label, limit)) : "";
     }
 
     /**

@@ -90,7 +90,7 @@ public final class MetricsStatus {
             @Nullable Instant observedAt) {
         var metrics = new MetricsStatus(status.cluster());
         if (observedAt != null) {
-            metrics.beginGauge("last_look_timestamp_seconds", "Time of the last successful look at the cluster.")
+            metrics.beginGauge("last_look_timestamp_seconds", "Unix time of the last successful status check.")
                     .addSample(observedAt.getEpochSecond());
         }
         metrics.addClusterState(status.state());
@@ -99,7 +99,7 @@ public final class MetricsStatus {
                 .filter(server -> server.role() == Role.SERVER)
                 .toList());
         metrics.addRoundTripTimes(status.servers());
-        metrics.beginGauge("streams", "Streams that were seen.").addSample(status.streams());
+        metrics.beginGauge("streams", "Number of streams found.").addSample(status.streams());
         metrics.addProblemCounts(status);
         metrics.addFaultTolerance(faultTolerance);
         metrics.addBackupTimes(backedUpUntil);
@@ -107,7 +107,7 @@ public final class MetricsStatus {
     }
 
     private void addClusterState(ClusterState current) {
-        Gauge gauge = beginGauge("cluster_state", "1 for the state that the cluster is in, 0 for the others.");
+        Gauge gauge = beginGauge("cluster_state", "1 for the current cluster state, 0 for all other states.");
         for (ClusterState state : ClusterState.values()) {
             gauge.addSample(oneIf(state == current), new Label("state", JsonResult.word(state)));
         }
@@ -117,40 +117,42 @@ public final class MetricsStatus {
         if (meta.size() == 0) {
             return;
         }
-        beginGauge("meta_members", "Members that the meta group counts.").addSample(meta.size());
-        beginGauge("meta_quorum_margin", "Further members that the meta group can lose; below 0, it cannot decide.")
+        beginGauge("meta_members", "Number of peers in the meta group.").addSample(meta.size());
+        beginGauge(
+                        "meta_quorum_margin",
+                        "Number of additional peers that the meta group can lose. Negative if it has no quorum.")
                 .addSample(meta.liveMembers() - meta.quorum());
         beginGauge(
                         "meta_rescue",
-                        "Whether a rescue is running, so that the majority rule does not protect the cluster.")
+                        "1 while META.RESCUE lowers the quorum, which removes the protection against split-brain.")
                 .addSample(oneIf(meta.rescue()));
     }
 
     private void addServers(List<ServerStatus> servers) {
-        beginGauge("server_up", "Whether a server of the topology answers, or is heard by the meta leader.")
+        beginGauge("server_up", "1 if the server is reachable, or sends heartbeats to the meta leader.")
                 .addServerSamples(servers, s -> oneIf(s.isReachable() || s.isPartiallyObserved()));
-        beginGauge("server_cut_off", "Whether a server accepts connections but is not reachable through the cluster.")
+        beginGauge("server_cut_off", "1 if the server is partitioned: running, but not reachable through the cluster.")
                 .addServerSamples(servers, s -> oneIf(s.isPartitioned()));
         beginGauge(
                         "server_jetstream_disabled",
-                        "Whether a server answers but has JetStream off, as after its disk was full.")
+                        "1 if the server is up with JetStream disabled, for example because of a full disk.")
                 .addServerSamples(servers, s -> oneIf(s.jetstream() == JetStream.DISABLED));
-        beginGauge("server_meta_leader", "Whether a server leads the meta group.")
+        beginGauge("server_meta_leader", "1 if the server is the meta leader.")
                 .addServerSamples(servers, s -> oneIf(s.metaLeader()));
-        beginGauge("server_slow_links", "Routes and gateways that a server has closed since its start, as too slow.")
+        beginGauge(
+                        "server_slow_links",
+                        "Number of routes and gateways closed as slow consumers since the server started.")
                 .addServerSamples(
                         servers, s -> s.observed() == null ? 0 : s.observed().slowLinkCount());
         List<ServerStatus> withStartTime =
                 servers.stream().filter(s -> s.started() != null).toList();
-        beginGauge("server_start_time_seconds", "Time at which a server was started.")
+        beginGauge("server_start_time_seconds", "Unix time at which the server started.")
                 .addServerSamples(
                         withStartTime, s -> OffsetDateTime.parse(s.started()).toEpochSecond());
     }
 
     private void addRoundTripTimes(List<ServerStatus> servers) {
-        Gauge gauge = beginGauge(
-                "site_round_trip_seconds",
-                "Time that a message between two sites and its answer take, on the best route.");
+        Gauge gauge = beginGauge("site_round_trip_seconds", "Round-trip time between two sites, on the fastest route.");
         findFastestRoutes(servers).forEach((sitePair, time) -> {
             String seconds = BigDecimal.valueOf(time.toNanos(), NANOSECOND_DIGITS)
                     .stripTrailingZeros()
@@ -182,7 +184,7 @@ public final class MetricsStatus {
     }
 
     private void addProblemCounts(ClusterStatus status) {
-        Gauge streams = beginGauge("streams_in_trouble", "Streams that have this problem.");
+        Gauge streams = beginGauge("streams_in_trouble", "Number of streams with this problem.");
         for (ProblemKind kind : ProblemKind.values()) {
             if (!kind.isClusterScoped()) {
                 streams.addSample(
@@ -190,7 +192,7 @@ public final class MetricsStatus {
                         new Label("trouble", JsonResult.word(kind)));
             }
         }
-        Gauge servers = beginGauge("servers_in_trouble", "Servers that have this problem.");
+        Gauge servers = beginGauge("servers_in_trouble", "Number of servers with this problem.");
         for (ProblemKind kind : ProblemKind.values()) {
             if (kind.isClusterScoped()) {
                 // A problem that names no server counts as one, so that its alert fires.
@@ -206,11 +208,12 @@ public final class MetricsStatus {
         if (faultTolerance.streams().isPresent()) {
             beginGauge(
                             "stream_quorum_margin",
-                            "Further replicas that any replicated stream can lose; below 0, one has stopped.")
+                            "Lowest fault tolerance of any replicated stream. Negative if a stream has no quorum.")
                     .addSample(faultTolerance.streams().getAsInt());
         }
         Gauge gauge = beginGauge(
-                "site_loss_survivable", "Whether every replicated group keeps its majority if this site is lost now.");
+                "site_loss_survivable",
+                "1 if every replicated Raft group would keep its quorum after the loss of this site.");
         faultTolerance
                 .sites()
                 .forEach((site, survives) -> gauge.addSample(oneIf(survives), new Label("site", site.text())));
@@ -222,7 +225,7 @@ public final class MetricsStatus {
         }
         Gauge gauge = beginGauge(
                 "stream_saved_timestamp_seconds",
-                "With --backups: time up to which a backup has the messages of a stream; 0 without a backup.");
+                "With --backups: Unix time up to which the stream is backed up, or 0 if it has no backup.");
         backedUpUntil.forEach((stream, time) -> gauge.addSample(
                 time.getEpochSecond(), new Label("account", stream.account()), new Label("stream", stream.name())));
     }

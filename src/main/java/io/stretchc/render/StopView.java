@@ -38,14 +38,14 @@ public final class StopView {
 
     public static String renderText(CatchUp progress) {
         if (!progress.unreachable().isEmpty()) {
-            return Messages.quoteAllWithSuffix(progress.unreachable(), " does", " do") + " not answer";
+            return Messages.quoteAllWithSuffix(progress.unreachable(), " is", " are") + " unreachable";
         }
         if (!progress.notCurrentInMetaGroup().isEmpty()) {
             return Messages.quoteAllWithSuffix(progress.notCurrentInMetaGroup(), " is", " are")
-                    + " not current in the meta group";
+                    + " catching up in the meta group";
         }
         String replicas = progress.current() + " of " + progress.replicas() + " replicas are current";
-        return progress.isComplete() ? replicas : replicas + ", " + progress.missingEntries() + " entries are missing";
+        return progress.isComplete() ? replicas : replicas + ", " + progress.missingEntries() + " Raft entries behind";
     }
 
     public static String renderJson(StopAnswer answer) {
@@ -65,31 +65,35 @@ public final class StopView {
     }
 
     private static String renderApproval(StopAnswer answer) {
-        String atOnce = answer.servers().size() > 1 ? ", all at once" : "";
-        // A number, not its text, so that it selects the singular or the plural.
-        Object faultTolerance = answer.metaFaultTolerance() == 0 ? "no" : answer.metaFaultTolerance();
-        String streamsAtRisk = answer.streamsWithoutTolerance() == 0
-                ? ""
-                : Messages.format(
-                        ", and %s [stream stops|streams stop] if another replica is lost",
-                        answer.streamsWithoutTolerance());
-        return Messages.format(
-                        "yes: %s can be stopped now%s (%s). After that, the meta group can lose %s more [member|members]%s.",
-                        answer.servers(), atOnce, describeObservations(answer), faultTolerance, streamsAtRisk)
-                + "\n";
+        var text = new TextLines()
+                .addLine(
+                        "yes: %s can be stopped%s now (%s).",
+                        answer.servers(), together(answer), describeObservations(answer))
+                .addLine("  Fault tolerance of the meta group after the stop: %s.", answer.metaFaultTolerance());
+        if (answer.streamsWithoutTolerance() > 0) {
+            text.addLine(
+                    "  %s [stream|streams] will lose quorum if another replica fails.",
+                    answer.streamsWithoutTolerance());
+        }
+        return text.toString();
+    }
+
+    private static String together(StopAnswer answer) {
+        return answer.servers().size() > 1 ? " together" : "";
     }
 
     private static String renderRefusal(StopAnswer answer, Screen screen) {
-        String atOnce = answer.servers().size() > 1 ? ", not all at once" : "";
+
         var text = new TextLines()
                 .addLine(
-                        "no: %s cannot be stopped now%s (%s).", answer.servers(), atOnce, describeObservations(answer));
+                        "no: %s cannot be stopped%s now (%s).",
+                        answer.servers(), together(answer), describeObservations(answer));
         answer.obstacles().stream()
                 .limit(MAX_OBSTACLES)
                 .forEach(obstacle -> text.add(screen.wrapParagraph("  - ", "    ", obstacle.text())));
         text.addOmittedCount("  ", answer.obstacles().size() - MAX_OBSTACLES);
         if (!answer.stoppable().isEmpty()) {
-            text.addLine("You can stop %s [now|at the same time].", answer.stoppable());
+            text.addLine("You can stop %s [now|together].", answer.stoppable());
         }
         return text.toString();
     }

@@ -1,235 +1,198 @@
 package io.stretchc.render;
 
-import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.DisplayedNames;
+import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.MetaStatus;
 import io.stretchc.cluster.status.NextStep;
+import io.stretchc.cluster.status.Overview;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.ServerStatus;
-import io.stretchc.cluster.status.SiteStatus;
-import io.stretchc.cluster.status.SplitBrain;
-import io.stretchc.compiler.resolve.Role;
-import io.stretchc.platform.json.JsonResult;
+import io.stretchc.cluster.status.StreamStatus;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/**
- * Renders the status of a cluster for a terminal: its state, sites and servers, the stream problems, and what to do.
- */
-public record TextStatus(Screen screen) {
-    private static final int MAX_PROBLEM_GROUPS = 20;
-    private static final int MAX_WARNINGS = 12;
-    private static final int MAX_STREAMS_PER_GROUP = 8;
+/** Renders the status of a cluster for a terminal: a summary, the sites, the streams with problems, and what to do. */
+public record TextStatus(Screen screen, Layout layout) {
+    /** The width of paragraphs in a file or a pipe. */
+    private static final int FILE_COLUMNS = 80;
+
+    private static final int MAX_STREAMS = 20;
+    private static final int MAX_LIST_ITEMS = 10;
+    private static final int MAX_STREAMS_PER_ITEM = 5;
+    private static final String SUMMARY_INDENT = " ".repeat("Meta group:  ".length());
+
+    /** How much is shown. */
+    public enum Layout {
+        /** The output has a bounded length, however many streams there are. */
+        COMPACT,
+        /** Also lists every server, and every stream with a problem. */
+        WIDE
+    }
 
     public String render(ClusterStatus status) {
-        var text = new TextLines().add(renderHeadline(status) + "\n");
-        if (status.splitBrain() != null) {
-            text.add(renderSplitBrain(status.splitBrain()) + "\n");
-        }
-        text.add(describeMetaGroup(status.meta()) + "\n\n");
-        text.add(renderSites(status.sites()) + "\n");
-        text.add(renderServers(status.servers()) + "\n");
-        text.add(summarizeStreams(status) + "\n");
-        text.add(renderStreamProblems(status.streamProblems()));
-        text.add(renderWarnings(status.warnings()));
-        text.add(renderNextSteps(status.nextSteps()));
-        return screen.wrapLines(text.toString());
+        Overview overview = status.overview();
+        var tables = new TextStatusTables(screen);
+        int streamLimit = layout == Layout.WIDE ? Integer.MAX_VALUE : MAX_STREAMS;
+        List<StreamStatus> listed =
+                overview.streams().stream().limit(streamLimit).toList();
+        return Stream.of(
+                        renderSummary(status),
+                        status.splitBrain() == null ? "" : tables.renderSides(status.splitBrain()),
+                        tables.renderSites(overview.sites()),
+                        layout == Layout.WIDE ? tables.renderServers(status.servers()) : "",
+                        tables.renderStreams(listed) + renderOmitted(overview.streams(), listed.size()),
+                        renderList("Stream details:", describeFurtherProblems(overview.streams())),
+                        renderList("Expected until failback:", overview.intended()),
+                        renderList("Warnings:", status.warnings()),
+                        renderNextSteps(status.nextSteps()))
+                .filter(section -> !section.isEmpty())
+                .collect(Collectors.joining("\n"));
     }
 
-    /** Renders the headline, with the name of the state in its colour. */
-    private String renderHeadline(ClusterStatus status) {
-        ClusterState state = status.state();
-        Screen.Colour colour = switch (state) {
+    private String renderSummary(ClusterStatus status) {
+        Overview overview = status.overview();
+        String health =
+                screen.highlight(colourOf(overview.health()), overview.health().title());
+        return renderField("Cluster:", Messages.sanitize(status.cluster()) + describeVersions(status.servers()))
+                + renderField("Health:", health + ": " + overview.cause())
+                + renderField("Impact:", overview.impact())
+                + renderField("Meta group:", describeMetaGroup(status));
+    }
+
+    private String renderField(String label, String value) {
+        return wrap(label + SUMMARY_INDENT.substring(label.length()), SUMMARY_INDENT, value);
+    }
+
+    private static Screen.Colour colourOf(Health health) {
+        return switch (health) {
             case HEALTHY -> Screen.Colour.GREEN;
-            case UNCLEAR, DEGRADED, RESTORING -> Screen.Colour.YELLOW;
-            case RESCUED, NO_META_QUORUM, SPLIT -> Screen.Colour.RED;
+            case MAINTENANCE, FAILED_OVER -> Screen.Colour.CYAN;
+            case UNKNOWN, RECOVERING, DEGRADED -> Screen.Colour.YELLOW;
+            case CRITICAL -> Screen.Colour.RED;
         };
-        String highlighted = Matcher.quoteReplacement(screen.highlight(colour, state.title()));
-        String headline = status.headline().replaceFirst(Pattern.quote(state.title()), highlighted);
-        return screen.wrapParagraph("", "  ", Messages.sanitize(status.cluster()) + "  " + headline + ".");
     }
 
-    private String renderSplitBrain(SplitBrain splitBrain) {
-        TextTable table = screen.newTable().addRow("SIDE", "META LEADER", "SERVERS");
-        boolean isAnySideLost = splitBrain.sides().stream().anyMatch(SplitBrain.Side::lost);
-        String otherSideLabel = isAnySideLost ? "surviving" : "undecided";
-        for (SplitBrain.Side side : splitBrain.sides()) {
-            String servers = side.servers().stream()
-                    .map(s -> Messages.sanitize(s.name().text()) + (s.standIn() ? " (stand-in)" : ""))
-                    .collect(Collectors.joining(", "));
-            table.addRow(side.lost() ? "declared lost" : otherSideLabel, nameOrDash(side.metaLeader()), servers);
+    /** Counts the servers of each version if there are several, as during an upgrade. */
+    private static String describeVersions(List<ServerStatus> servers) {
+        var counts = new TreeMap<ServerVersion, Integer>();
+        servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.version()))
+                .forEach(v -> counts.merge(v, 1, Integer::sum));
+        if (counts.size() < 2) {
+            return counts.isEmpty() ? "" : " (nats-server " + counts.firstKey() + ")";
         }
-        return table.render("");
+        return counts.entrySet().stream()
+                .map(entry -> entry.getKey() + " on " + Messages.formatCount(entry.getValue(), "server"))
+                .collect(Collectors.joining(", ", " (nats-server ", ")"));
     }
 
-    private static String describeMetaGroup(MetaStatus meta) {
+    private static String describeMetaGroup(ClusterStatus status) {
+        MetaStatus meta = status.meta();
         if (meta.size() == 0) {
-            return "META GROUP  none: no server reports one";
+            return "none";
         }
-        String leader = meta.leader() == null
-                ? "no leader"
-                : "leader " + Messages.sanitize(meta.leader().text());
-        String rescue = meta.rescue() ? " (rescue; a majority is " + meta.majority() + ")" : "";
-        String faultTolerance = meta.hasQuorum()
-                ? meta.faultTolerance() + " more may fail"
-                : Math.max(1, meta.quorum() - meta.liveMembers()) + " too few";
-        return Messages.format(
-                "META GROUP  %s, %s of %s members answer, %s needed%s, %s",
-                leader, meta.liveMembers(), meta.size(), meta.quorum(), rescue, faultTolerance);
+        long standbys = status.servers().stream()
+                .filter(s -> s.isReachable() && s.role() != null && s.role().votesOnly())
+                .filter(s -> Boolean.TRUE.equals(s.metaMember()))
+                .count();
+        String standbyNote = standbys == 0 ? "" : ", " + standbys + " of them standby";
+        String quorum = meta.rescue()
+                ? "quorum lowered from " + meta.majority() + " to " + meta.quorum()
+                : "quorum is " + meta.quorum();
+        return describeMetaLeader(status) + ", " + meta.liveMembers() + "/" + meta.size() + " peers up" + standbyNote
+                + " (" + quorum + ")";
     }
 
-    private String renderSites(List<SiteStatus> sites) {
-        TextTable table = screen.newTable().addRow("SITE", "ANSWER", "");
-        for (SiteStatus site : sites) {
-            table.addRow(
-                    Messages.sanitize(site.name().text()),
-                    site.reachable() + " of " + site.expected(),
-                    String.join(", ", listSiteNotes(site)));
+    private static String describeMetaLeader(ClusterStatus status) {
+        ServerName leader = status.meta().leader();
+        if (leader == null) {
+            long claims =
+                    status.servers().stream().filter(ServerStatus::metaLeader).count();
+            return claims > 1 ? claims + " leaders" : "no leader";
         }
-        return table.render("");
+        return (status.meta().hasQuorum() ? "leader " : "stale leader ") + Messages.sanitize(leader.text());
     }
 
-    private static List<String> listSiteNotes(SiteStatus site) {
-        var notes = new ArrayList<String>();
-        if (site.preferred()) {
-            notes.add("preferred for the meta leader");
+    /** Counts the streams that the table leaves out, by their condition. */
+    private String renderOmitted(List<StreamStatus> streams, int listed) {
+        if (listed == streams.size()) {
+            return "";
         }
-        if (site.standbys() > 0) {
-            notes.add(site.standbys() + (site.standbys() == 1 ? " reserve is up" : " reserves are up"));
-        }
-        if (site.isUnreachable()) {
-            notes.add(site.isPartitioned() ? "alive but cut off from here" : "no server answers");
-        }
-        return notes;
+        String counts = Grouping.byKey(streams.subList(listed, streams.size()), StreamStatus::condition).stream()
+                .map(group -> group.size() + " " + group.get(0).condition().title())
+                .collect(Collectors.joining(", "));
+        return wrap("", "  ", "and " + (streams.size() - listed) + " more (" + counts + "); `--wide` lists all");
     }
 
-    private String renderServers(List<ServerStatus> servers) {
-        TextTable table = screen.newTable().addRow("SERVER", "SITE", "VERSION", "JETSTREAM", "COPIES", "LEADS", "");
-        for (ServerStatus server : servers) {
-            String version = server.version() == null ? "-" : server.version().toString();
-            String jetStream = server.jetstream() == null ? "-" : JsonResult.word(server.jetstream());
-            String replicas = server.isReachable() ? Integer.toString(server.replicaCount()) : "-";
-            String leaders = server.isReachable() ? Integer.toString(server.leaderCount()) : "-";
-            table.addRow(
-                    Messages.sanitize(server.name().text()),
-                    nameOrDash(server.site()),
-                    version,
-                    jetStream,
-                    replicas,
-                    leaders,
-                    String.join(", ", listServerNotes(server)));
-        }
-        return table.render("");
-    }
-
-    private static List<String> listServerNotes(ServerStatus server) {
-        var notes = new ArrayList<String>();
-        if (server.isPartiallyObserved()) {
-            notes.add("runs, but has not told everything");
-        } else if (!server.isReachable()) {
-            notes.add(server.isPartitioned() ? "alive but cut off from here" : "does not answer");
-        }
-        if (server.metaLeader()) {
-            notes.add("meta leader");
-        }
-        if (server.role() == null) {
-            notes.add("not in the topology");
-        } else if (server.role() != Role.SERVER) {
-            notes.add(server.role().title());
-        }
-        if (Boolean.FALSE.equals(server.metaMember()) && server.isReachable()) {
-            notes.add("not a member of the meta group");
-        }
-        if (server.isDrained()) {
-            notes.add("evacuated");
-        }
-        if (server.hasTagDrift()) {
-            notes.add("tags differ");
-        }
-        return notes;
-    }
-
-    private static String summarizeStreams(ClusterStatus status) {
-        List<Problem> problems = status.streamProblems();
-        long mentioned = Problem.countStreams(problems, problem -> true);
-        long partiallyObserved =
-                Problem.countStreams(problems, problem -> problem.kind().isInconclusive());
-        long unhealthy = Problem.countStreams(
-                problems,
-                problem -> !problem.kind().isNonDegrading() && !problem.kind().isInconclusive());
-        long withNotes = mentioned - unhealthy - partiallyObserved;
-
-        var summary = new StringBuilder("STREAMS  " + status.streams() + " seen, ");
-        summary.append(unhealthy == 0 ? "none" : Long.toString(unhealthy)).append(" with problems");
-        if (partiallyObserved > 0) {
-            summary.append(", " + partiallyObserved + " not fully");
-        }
-        if (withNotes > 0) {
-            summary.append(", " + withNotes + " with notes");
-        }
-        if (unhealthy > status.streams()) {
-            summary.append(" (including declared streams that were not seen)");
-        }
-        if (status.undeclaredStreams() > 0) {
-            summary.append(", " + status.undeclaredStreams() + " not declared in the topology");
-        }
-        return summary.toString();
-    }
-
-    /** Omits partially observed streams, because the headline and the warnings name the servers that are the cause. */
-    private String renderStreamProblems(List<Problem> problems) {
-        List<Problem> certain = problems.stream()
-                .filter(problem -> !problem.kind().isInconclusive())
+    private static List<String> describeFurtherProblems(List<StreamStatus> streams) {
+        List<Problem> problems = streams.stream()
+                .flatMap(stream -> stream.furtherProblems().stream())
                 .toList();
-        List<FindingGroup<Problem>> groups = FindingGroup.group(certain, Problem::text, Problem::kind);
-        var text = new TextLines();
-        for (FindingGroup<Problem> group :
-                groups.stream().limit(MAX_PROBLEM_GROUPS).toList()) {
-            Problem first = group.first();
-            text.add(screen.wrapParagraph(
-                    "  ", "      ", streamPath(first) + "  " + first.kind().title() + ": " + first.text()));
-            text.add(group.renderOthers(screen, "      ", TextStatus::streamPath, MAX_STREAMS_PER_GROUP));
-        }
-        text.addOmittedCount("  ", groups.size() - MAX_PROBLEM_GROUPS);
-        return text.toString();
+        return FindingGroup.group(problems, Problem::text, Problem::kind).stream()
+                .map(TextStatus::describeGroup)
+                .toList();
     }
 
-    private String renderWarnings(List<String> warnings) {
-        if (warnings.isEmpty()) {
-            return "";
-        }
-        var text = new TextLines().add("\nWARNINGS\n");
-        warnings.stream()
-                .limit(MAX_WARNINGS)
-                .forEach(warning -> text.add(screen.wrapParagraph("  ", "      ", warning)));
-        text.addOmittedCount("  ", warnings.size() - MAX_WARNINGS);
-        return text.toString();
-    }
-
-    private String renderNextSteps(List<NextStep> steps) {
-        if (steps.isEmpty()) {
-            return "";
-        }
-        var text = new TextLines().add("\nNEXT\n");
-        for (NextStep step : steps) {
-            text.add(screen.wrapParagraph("  ", "  ", step.text()));
-            if (step.command() != null) {
-                text.add("      " + step.command() + "\n");
-            }
-        }
-        return text.toString();
+    private static String describeGroup(FindingGroup<Problem> group) {
+        String first = streamPath(group.first()) + ": " + group.first().text();
+        return group.hasOthers()
+                ? first + " Also affected: " + group.listOthers(TextStatus::streamPath, MAX_STREAMS_PER_ITEM) + "."
+                : first;
     }
 
     private static String streamPath(Problem problem) {
-        return Messages.sanitize(problem.account()) + "/" + Messages.sanitize(problem.stream());
+        return DisplayedNames.stream(problem.account(), problem.stream());
     }
 
-    private static String nameOrDash(@Nullable Object name) {
-        return name == null ? "-" : Messages.sanitize(name.toString());
+    private String renderList(String heading, List<String> items) {
+        if (items.isEmpty()) {
+            return "";
+        }
+        int limit = layout == Layout.WIDE ? items.size() : MAX_LIST_ITEMS;
+        var text = new TextLines().add(heading + "\n");
+        items.stream().limit(limit).forEach(item -> text.add(wrap("  - ", "    ", item)));
+        if (items.size() > limit) {
+            text.addLine("  and %s more; `--wide` lists all", items.size() - limit);
+        }
+        return text.toString();
+    }
+
+    /** Alternatives share their question. A command is never wrapped, so that it can be copied. */
+    private String renderNextSteps(List<NextStep> steps) {
+        var text = new TextLines();
+        String heading = "Next: ";
+        boolean isQuestionShown = false;
+        for (NextStep step : steps) {
+            NextStep.Choice choice = step.choice();
+            if (choice == null) {
+                text.add(wrap(heading, "  ", step.text()));
+            } else {
+                text.add(isQuestionShown ? "" : wrap(heading, "  ", choice.question()));
+                text.add(wrap("  - ", "    ", choice.label() + ": " + choice.instruction()));
+                isQuestionShown = true;
+            }
+            if (step.command() != null) {
+                text.add("      " + step.command() + "\n");
+            }
+            heading = "Also: ";
+        }
+        return text.toString();
+    }
+
+    /** Wraps a text, each of whose lines is a paragraph. */
+    private String wrap(String firstPrefix, String otherPrefix, String text) {
+        Screen target = screen.isTerminal() ? screen : new Screen(FILE_COLUMNS, screen.colour());
+        var wrapped = new StringBuilder();
+        for (String paragraph :
+                text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList()) {
+            wrapped.append(target.wrapParagraph(wrapped.isEmpty() ? firstPrefix : otherPrefix, otherPrefix, paragraph));
+        }
+        return wrapped.toString();
     }
 }

@@ -3,12 +3,12 @@ package io.stretchc.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.Remedy;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  */
 public record VerifyView(String cluster, List<Finding> findings, int accepted) {
     private static final int MAX_LISTED = 10;
+    private static final int FILE_COLUMNS = 90;
 
     public VerifyView {
         findings = findings.stream().sorted().toList();
@@ -88,28 +89,34 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
                 invariant.name(), invariant.title(), finding.verdict(), finding.subject(), finding.evidence(), remedy);
     }
 
-    /** Renders the violated invariants with their evidence and remedy, then the unknown ones, then those that hold. */
-    public String renderText(Screen screen) {
+    /**
+     * Renders the invariants that hold, then the unknown ones, and last, where they stay on the screen, the violated ones.
+     *
+     * @param commandArguments the topology file and the connection options, for the commands in remedies
+     */
+    public String renderText(Screen screen, String commandArguments) {
         var text = new TextLines();
-        for (Verdict verdict : List.of(Verdict.BROKEN, Verdict.UNKNOWN)) {
+        findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderHeading(finding, screen)));
+        for (Verdict verdict : List.of(Verdict.UNKNOWN, Verdict.BROKEN)) {
             Map<Invariant, List<Finding>> byInvariant = findingsWith(verdict).stream()
                     .collect(Collectors.groupingBy(Finding::invariant, TreeMap::new, Collectors.toList()));
-            byInvariant.values().forEach(ofInvariant -> text.add(renderInvariant(ofInvariant, screen)));
+            byInvariant
+                    .values()
+                    .forEach(ofInvariant -> text.add("\n" + renderInvariant(ofInvariant, screen, commandArguments)));
         }
-        findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderHeading(finding, screen)));
         text.add("\n");
         text.addLine(
-                "%s: %s broken, %s unknown, %s hold%s",
+                "%s: %s passed, %s failed, %s unknown%s",
                 Messages.sanitize(cluster),
+                countInvariants(Verdict.HOLDS),
                 countInvariants(Verdict.BROKEN),
                 countInvariants(Verdict.UNKNOWN),
-                countInvariants(Verdict.HOLDS),
-                accepted == 0 ? "" : "; " + accepted + " accepted");
+                accepted == 0 ? "" : ", " + accepted + " accepted in the topology");
         return screen.wrapLines(text.toString());
     }
 
     /** Renders findings that have the same invariant and the same verdict. */
-    private static String renderInvariant(List<Finding> findings, Screen screen) {
+    private static String renderInvariant(List<Finding> findings, Screen screen, String commandArguments) {
         Finding first = findings.get(0);
         var text = new TextLines().add(renderHeading(first, screen));
         List<FindingGroup<Finding>> groups = FindingGroup.group(findings, Finding::evidence, Finding::invariant);
@@ -122,10 +129,13 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         }
         text.addOmittedCount("    ", groups.size() - MAX_LISTED);
         if (first.verdict() == Verdict.BROKEN) {
-            text.add(screen.wrapParagraph(
-                    "    fix: ", "      ", first.invariant().remedy()));
+            // The arguments are inserted after wrapping, so that a command stays on one line in a file too.
+            Screen wrapping = screen.isTerminal() ? screen : new Screen(FILE_COLUMNS, screen.colour());
+            String remedy = wrapping.wrapParagraph(
+                    "    fix: ", "      ", first.invariant().remedy());
+            text.add(new Remedy(remedy).render(commandArguments));
         }
-        return text.add("\n").toString();
+        return text.toString();
     }
 
     private static String renderHeading(Finding finding, Screen screen) {
@@ -134,7 +144,11 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
             case UNKNOWN -> Screen.Colour.YELLOW;
             case HOLDS -> Screen.Colour.GREEN;
         };
-        String verdict = String.format(Locale.ROOT, "%-7s", JsonResult.word(finding.verdict()));
+        String verdict = switch (finding.verdict()) {
+            case BROKEN -> "FAIL   ";
+            case UNKNOWN -> "UNKNOWN";
+            case HOLDS -> "PASS   ";
+        };
         return screen.highlight(colour, verdict) + " " + finding.invariant() + "  "
                 + finding.invariant().title() + "\n";
     }

@@ -106,11 +106,11 @@ final class MetricsStatusTest {
         var page = new StringBuilder("""
                 # Metrics
 
-                A test makes this page from the program, so do not edit it.
+                <!-- Generated from the program. Do not edit. -->
 
-                `stretchc status TOPOLOGY --format openmetrics` writes these, each with the label `cluster`. The values of `trouble`
-                are the problems that `status` names. `stretchc_stream_quorum_margin` and `stretchc_site_loss_survivable` count only
-                replicas that answer and keep up, as `ok-to-stop` does.
+                `stretchc status TOPOLOGY --format openmetrics` prints these gauges, each with a `cluster` label. The `trouble` label
+                identifies a problem that `status` reports. Like `ok-to-stop`, `stretchc_stream_quorum_margin` and
+                `stretchc_site_loss_survivable` count only replicas that are reachable and current.
 
                 | metric | labels | meaning |
                 |---|---|---|

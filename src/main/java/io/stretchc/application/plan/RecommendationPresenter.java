@@ -4,12 +4,9 @@ import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.status.Guidance;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.resolve.FailureScope;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -17,9 +14,9 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import io.stretchc.recovery.plan.Recommendation.Proposal;
-import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.diagnosis.Decision;
+import io.stretchc.recovery.plan.diagnosis.LossAdvice;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
@@ -52,14 +49,14 @@ public record RecommendationPresenter(
     }
 
     /**
-     * Returns the next steps for {@code status}. There are none while the observation is incomplete or two processes
+     * Returns the guidance for {@code status}. It has no steps while the observation is incomplete or two processes
      * share a name; the status says what to do about those.
      */
-    public static List<NextStep> nextSteps(
+    public static Guidance guidance(
             Console console, LiveTopology topology, ClusterSnapshot snapshot, String commandArguments) {
         if (!snapshot.partiallyObservedServers().isEmpty()
                 || !topology.census(snapshot).duplicates().isEmpty()) {
-            return List.of();
+            return Guidance.of(List.of());
         }
         // These plans are never shown or written, so they need no file name and no fingerprint.
         var input = new PlanInput(topology.topology(), new Plan.Source("", topology.hash()), snapshot, "", null);
@@ -67,12 +64,15 @@ public record RecommendationPresenter(
         var presenter = new RecommendationPresenter(
                 quiet, new PlanVerifier(), ConfigChangeGoal.withDefaults(quiet), Answers.NONE, commandArguments);
         try {
-            return presenter.toNextSteps(decide(presenter.selectorFor(topology, input)));
+            ScenarioSelector selector = presenter.selectorFor(topology, input);
+            Decision decision = decide(selector);
+            List<NextStep> steps = presenter.toNextSteps(decision.recommendation(), input);
+            return new Guidance(steps, selector.removedServers(decision), List.of());
         } catch (UnsafePlanException bug) {
-            return List.of(PlannerBugReport.asNextStep(bug));
+            return Guidance.of(List.of(PlannerBugReport.asNextStep(bug)));
         } catch (CommandExitException e) {
             LOG.debug("No recommendation: the topology last applied to the local cluster is no longer valid");
-            return List.of();
+            return Guidance.of(List.of());
         }
     }
 
@@ -87,12 +87,12 @@ public record RecommendationPresenter(
             LOG.debug("The operator expects {} to return", answers.away());
             return selector.planTemporaryLoss(FailureScope.encode(answers.away()));
         }
-        Recommendation recommendation = decide(selector);
+        Recommendation recommendation = decide(selector).recommendation();
         if (recommendation instanceof Proposal proposal) {
             console.say(proposal.reason());
             return proposal.result();
         }
-        return recommendation instanceof LossQuestion question ? ask(question) : (PlanResult) recommendation;
+        return recommendation instanceof LossQuestion question ? ask(question, input) : (PlanResult) recommendation;
     }
 
     /** A recommended plan is only the next one, so the whole topology was compared only if there is none. */
@@ -108,108 +108,42 @@ public record RecommendationPresenter(
                 () -> verifier.verify(input, change.plan(topology, input)));
     }
 
-    private static Recommendation decide(ScenarioSelector selector) {
+    private static Decision decide(ScenarioSelector selector) {
         Decision decision = selector.decide();
         decision.evidence().forEach(finding -> LOG.debug("Finding: {}", finding.describe()));
         decision.attempts().forEach(attempt -> LOG.debug("Tried {}", attempt.describe()));
         LOG.debug("Matched rule {}", decision.rule());
-        return decision.recommendation();
+        return decision;
     }
 
     /** Asks on a terminal. Without an answer, refuses and names the command for each. */
-    private PlanResult ask(LossQuestion question) {
+    private PlanResult ask(LossQuestion question, PlanInput input) {
+        var advice = new LossAdvice(question, input, commandArguments);
         if (console.isInteractive()) {
-            String answer =
-                    console.ask(describe(question) + promptFor(question)).toLowerCase(Locale.ROOT);
+            String answer = console.ask(advice.prompt()).toLowerCase(Locale.ROOT);
             if (answer.equals("lost")) {
                 return question.ifLost();
             }
-            if (answer.equals("away")) {
+            if (answer.equals("unavailable") || answer.equals("away")) {
                 return question.ifAway();
             }
         }
-        var refusal = new Refusal(
-                Refusal.Reason.SURVIVORS_MISSING, format(stepIfAway(question)), format(stepIfLost(question)));
-        return new PlanResult.Refused(List.of(refusal));
+        return new PlanResult.Refused(List.of(advice.refusal()));
     }
 
-    private static String format(NextStep step) {
-        return step.command() == null ? step.text() : step.text() + "\n      " + step.command();
-    }
-
-    /** Offers only the answers that have a plan. */
-    private static String promptFor(LossQuestion question) {
-        if (!(question.ifAway() instanceof PlanResult.Planned)) {
-            return " Type `lost` if it is gone for good. If it comes back with its disks, wait for it, and type nothing: ";
-        }
-        if (question.ifLost() instanceof PlanResult.Planned) {
-            return " Type `lost` if it is gone for good, or `away` if it comes back with its disks: ";
-        }
-        return " Type `away` if it comes back with its disks: ";
-    }
-
-    private static String describe(LossQuestion question) {
-        return Messages.quote(question.unreachable()) + " does not answer, and no look can show whether it comes back.";
-    }
-
-    private List<NextStep> toNextSteps(Recommendation recommendation) {
+    private List<NextStep> toNextSteps(Recommendation recommendation, PlanInput input) {
         if (recommendation instanceof Proposal proposal) {
-            return List.of(NextStep.run(NextStep.Kind.PLAN, proposal.reason(), planCommand("")));
+            String command = SuggestedCommands.PLAN_COMMAND + commandArguments + " -o plan.yaml";
+            return List.of(NextStep.run(NextStep.Kind.PLAN, proposal.reason() + " To create the plan, run:", command));
         }
         if (recommendation instanceof LossQuestion question) {
-            return List.of(stepIfAway(question), stepIfLost(question)); // the reversible choice comes first
+            return new LossAdvice(question, input, commandArguments).steps();
         }
         if (recommendation instanceof PlanResult.Refused refused) {
             return refused.reasons().stream()
-                    .map(refusal -> manualStep(describe(refusal).strip(), refusal))
+                    .map(refusal -> LossAdvice.stepFor(refusal, commandArguments))
                     .toList();
         }
         return List.of();
-    }
-
-    private NextStep stepIfAway(LossQuestion question) {
-        // A plan that forces no quorum only brings the servers back, which needs their machines.
-        boolean needsMachines = question.ifAway() instanceof PlanResult.Planned planned
-                && planned.plan().strategy().technique() == null;
-        String condition = describe(question) + " If it comes back with its disks"
-                + (needsMachines ? ", as after a maintenance, wait until its machines run. Then" : "");
-        return stepForAnswer(
-                condition, question.ifAway(), NextStep.Kind.PLAN_AWAY, planCommand("--away", question.unreachable()));
-    }
-
-    private NextStep stepIfLost(LossQuestion question) {
-        String condition = "If it is gone for good, with its servers stopped and kept from starting";
-        return stepForAnswer(
-                condition, question.ifLost(), NextStep.Kind.PLAN_LOST, planCommand("--lost", question.unreachable()));
-    }
-
-    private NextStep stepForAnswer(String condition, PlanResult result, NextStep.Kind kind, String command) {
-        if (result instanceof PlanResult.Refused refused) {
-            Refusal first = refused.reasons().get(0);
-            return manualStep(condition + ": " + describe(first), first);
-        }
-        if (result instanceof PlanResult.NothingToDo nothing) {
-            return NextStep.manual(condition + ": " + nothing.why());
-        }
-        return NextStep.run(kind, condition + ":", command);
-    }
-
-    private String describe(Refusal refusal) {
-        return refusal.problem() + " " + refusal.suggestedRemedy().render(commandArguments);
-    }
-
-    private static NextStep manualStep(String text, Refusal refusal) {
-        List<ServerName> servers = refusal.serversWithoutStandIn();
-        return servers.isEmpty()
-                ? NextStep.manual(text, refusal.suggestedRemedy())
-                : NextStep.declareStandIns(text, servers);
-    }
-
-    private String planCommand(String option, SiteName scope) {
-        return planCommand(option + " " + DisplayedArgument.quote(scope.text()) + " ");
-    }
-
-    private String planCommand(String options) {
-        return SuggestedCommands.PLAN_COMMAND + options + commandArguments + " -o plan.yaml";
     }
 }

@@ -86,19 +86,22 @@ public final class StopCheck {
         if (impact.hasLeader()) {
             reportImpact("meta group", "The meta group", snapshot.meta().members(), impact);
         } else {
-            add(Kind.NO_META_LEADER, "meta group", "The meta group has no leader. Look with `stretchc status`.");
+            add(
+                    Kind.NO_META_LEADER,
+                    "meta group",
+                    "The meta group has no leader. Run `stretchc status` for the cause.");
         }
     }
 
     private void checkStream(StreamState stream) {
         String path = Messages.sanitize(stream.account()) + "/" + Messages.sanitize(stream.name());
         String subject = "stream " + path;
-        String name = "The stream " + Messages.quote(stream.name()) + " of " + Messages.quote(stream.account());
+        String name = "Stream " + path;
         int replicas = stream.config().replicas();
         int peers = stream.members().size();
         if (peers > 0 && replicas > 0 && peers != replicas) {
             add(Kind.MOVE_IN_FLIGHT, subject, """
-                    %s has %s members for %s [replica|replicas]: it moves, or lacks a replica.""", name, peers, replicas);
+                    %s is being moved or is under-replicated: it has %s [peer|peers] for %s [replica|replicas].""", name, peers, replicas);
         }
         Optional<StreamState.Replica> onlyReplica =
                 stream.findSoleMemoryReplica().filter(replica -> stopping.contains(replica.server()));
@@ -108,8 +111,8 @@ public final class StopCheck {
             String remedy = "nats stream edit --replicas=3 " + DisplayedArgument.quote(stream.name());
             long messages = onlyReplica.get().messages();
             add(Kind.ONLY_IN_MEMORY, subject, """
-                    %s keeps its messages in memory, and only `%s` has them. If `%s` stops, %s [message is|messages are]
-                    lost. First run `%s`.""", name, server, server, messages, remedy);
+                    %s would lose %s [message|messages]: it uses memory storage, and its only replica is on `%s`.
+                    Add replicas first: `%s`.""", name, messages, server, remedy);
         } else if (impact.losesPeer()) {
             reportImpact(subject, name, stream.members(), impact);
         }
@@ -120,8 +123,7 @@ public final class StopCheck {
         QuorumImpact impact = safety.impactOn(consumer);
         if (consumer.durable() && impact.losesPeer()) {
             String subject = "consumer " + streamPath + "/" + Messages.sanitize(consumer.name());
-            String name = "The consumer " + Messages.quote(consumer.name()) + " of the stream "
-                    + Messages.quote(stream.name());
+            String name = "Consumer " + Messages.quote(consumer.name()) + " of " + streamPath;
             reportImpact(subject, name, consumer.members(), impact);
         }
     }
@@ -132,8 +134,8 @@ public final class StopCheck {
             case SINGLE_REPLICA -> {
                 if (!tolerances.contains(StopTolerance.SINGLE_REPLICA_PAUSE)) {
                     add(Kind.SINGLE_REPLICA, subject, """
-                            %s has its only copy on `%s` and pauses while that server is down. Pass `--singles-may-pause` if
-                            it may.""", name, peers.get(0).label());
+                            %s would be offline: its only replica is on `%s`. To accept that, pass
+                            `--singles-may-pause`.""", name, peers.get(0).label());
                 }
             }
             case NO_LEADER -> add(Kind.NO_QUORUM, subject, "%s has no leader.", name);
@@ -141,7 +143,7 @@ public final class StopCheck {
                 add(
                         Kind.NO_QUORUM,
                         subject,
-                        "%s would keep %s of %s members that keep up, but needs %s.",
+                        "%s would lose quorum: %s/%s peers would be up and current (quorum is %s).",
                         name,
                         impact.remainingCurrentPeers(),
                         impact.size(),
@@ -151,7 +153,7 @@ public final class StopCheck {
                     add(
                             Kind.NOT_CURRENT,
                             subject + " on " + Messages.sanitize(peer.label()),
-                            "%s is catching up on `%s`: %s entries are missing.",
+                            "%s is catching up on `%s` (%s Raft [entry|entries] behind).",
                             name,
                             peer.label(),
                             peer.now().lag());
@@ -175,8 +177,8 @@ public final class StopCheck {
                                 && membership.server(server).isPresent());
                 if (losesTarget && !keepsTarget) {
                     add(Kind.NO_ADDRESS, "leaf cluster " + Messages.sanitize(leaf.name()), """
-                            The leaf cluster `%s` would have no server of this cluster left to connect to.
-                            """, leaf.name());
+                            Leaf cluster `%s` would be disconnected: none of the servers that it connects to would
+                            be up.""", leaf.name());
                 }
             }
         }
@@ -192,8 +194,8 @@ public final class StopCheck {
         if (census.hasMixedVersions() && !tolerances.contains(StopTolerance.MIXED_VERSIONS)) {
             String versions = census.versions().stream().map(Object::toString).collect(Collectors.joining(", "));
             add(Kind.MIXED_VERSIONS, "cluster", """
-                    The servers run different versions: %s. Finish the upgrade with one server at a time, and pass
-                    `--mixed-versions`.""", versions);
+                    The servers run different versions: %s. If an upgrade is in progress, pass `--mixed-versions`
+                    and restart one server at a time.""", versions);
         }
     }
 

@@ -118,19 +118,19 @@ public final class SnapshotCodec {
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();
             String where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-            return bad(e instanceof JsonEOFException ? "it is cut off" + where : "it is not JSON" + where);
+            return bad(e instanceof JsonEOFException ? "it is truncated" + where : "it is not JSON" + where);
         } catch (FormatException e) {
             return bad(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return bad(bounded.isExceeded() ? "it is larger than " + limit + " bytes" : "it cannot be read");
         } catch (ArithmeticException | IllegalArgumentException e) {
-            return bad("it contains a value that is not possible in a snapshot");
+            return bad("it contains an invalid value");
         }
     }
 
     private static Reading.Bad bad(String reason) {
         return new Reading.Bad(
-                "This is not a valid snapshot: " + reason + ". Make a new one with `stretchc observe -o FILE`.");
+                "Invalid snapshot: " + reason + ".\n\nCreate a new one with `stretchc observe -o FILE`.");
     }
 
     /** Checks the format before anything else is read, and rewinds the stream. */
@@ -140,11 +140,12 @@ public final class SnapshotCodec {
         in.reset();
         try (JsonParser parser = MAPPER.createParser(new ByteArrayInputStream(start))) {
             if (parser.nextToken() != JsonToken.START_OBJECT || !"format".equals(parser.nextFieldName())) {
-                throw new FormatException("it does not begin with its format");
+                throw new FormatException("it does not begin with a `format` field");
             }
             int format = parser.nextIntValue(0);
             if (format != FORMAT) {
-                throw new FormatException("its format is " + format + ", and this stretchc reads format " + FORMAT);
+                throw new FormatException(
+                        "its format is " + format + ", but this version of stretchc reads format " + FORMAT);
             }
         }
     }

@@ -81,8 +81,7 @@ final class AccountLister {
             if (!accounts.containsKey(account)) {
                 gaps.add(Gap.ofAccount(
                         account,
-                        "there is no login to this account, so its streams and consumers that no answering server"
-                                + " holds cannot be seen"));
+                        "no credentials, so streams and consumers without a reachable replica cannot be detected"));
             }
         }
         var consumers = new TreeMap<String, SortedMap<String, SortedSet<String>>>();
@@ -176,9 +175,8 @@ final class AccountLister {
         if (failed > 0) {
             gaps.add(Gap.ofAccount(
                     account,
-                    "the consumers of " + Messages.formatCount(failed, "stream")
-                            + " with a silent replica could not be listed, so those without a copy on an answering"
-                            + " server cannot be seen"));
+                    "cannot list the consumers of " + Messages.formatCount(failed, "degraded stream")
+                            + ", so consumers without a reachable replica cannot be detected"));
         }
         return consumers;
     }
@@ -189,7 +187,7 @@ final class AccountLister {
             try {
                 streams.put(account, JetStreamList.readNames(query, "STREAM.NAMES", "streams", requestTimeout));
             } catch (QueryFault | ListingException e) {
-                gaps.add(Gap.ofAccount(account, "its list of streams could not be read: " + e.getMessage()));
+                gaps.add(Gap.ofAccount(account, "cannot list its streams: " + e.getMessage()));
             }
         });
         return streams;

@@ -80,16 +80,17 @@ public final class ArchiveReader {
                 return new ArchiveReader(zip, Files.size(file)).readSnapshot(expected);
             }
         } catch (ZipException e) {
-            throw new StretchcException(StretchcException.Kind.INVALID, Messages.format("""
-                    The archive `%s` is not a zip file, or is damaged; create it again with `nats audit gather`.""", file));
+            throw new StretchcException(
+                    StretchcException.Kind.INVALID,
+                    "the archive " + Messages.quote(file)
+                            + " is damaged or is not a zip file\n\nCreate it again with `nats audit gather`.");
         } catch (InputFile.UnreadableException | InvalidArchiveException e) {
             detail = ": " + e.getMessage();
         } catch (IOException | IllegalArgumentException e) {
             // The JDK's message would not help an operator.
         }
         throw new StretchcException(
-                StretchcException.Kind.INVALID,
-                "The archive " + Messages.quote(file) + " cannot be read" + detail + ".");
+                StretchcException.Kind.INVALID, "cannot read the archive " + Messages.quote(file) + detail);
     }
 
     private ClusterSnapshot readSnapshot(ExpectedCluster expected) throws IOException {
@@ -112,7 +113,8 @@ public final class ArchiveReader {
             }
         }
         if (servers.isEmpty()) {
-            throw new InvalidArchiveException("it contains no answers of servers; gather it with --server-endpoints");
+            throw new InvalidArchiveException(
+                    "it contains no server data\n\nCreate it again with `nats audit gather --server-endpoints`.");
         }
         String connectedServer = zip.getEntry(METADATA) == null
                 ? ""
@@ -138,14 +140,14 @@ public final class ArchiveReader {
         servers.forEach((id, server) -> {
             JsonNode jsz = jszByServerId.getOrDefault(id, MissingNode.getInstance());
             if (jsz.isMissingNode() && server.cluster().equals(cluster)) {
-                gaps.add(Gap.ofServer(server.name(), "the archive contains nothing about its JetStream"));
+                gaps.add(Gap.ofServer(server.name(), "the archive has no JetStream data for it"));
             }
             JsonNode varz = Objects.requireNonNull(varzByServerId.get(id));
             reports.add(ServerReplies.fromArchive(server, jsz, varz).toReport());
         });
-        expected.findMissing(servers.values()).forEach(n -> gaps.add(Gap.ofServer(n, "is not in the archive")));
+        expected.findMissing(servers.values()).forEach(n -> gaps.add(Gap.ofServer(n, "not in the archive")));
         for (String account : streams.accounts()) {
-            gaps.add(Gap.ofAccount(account, "an archive does not show which streams the meta leader lists"));
+            gaps.add(Gap.ofAccount(account, "archives do not include the meta leader's list of streams"));
         }
         gaps.addAll(streams.gaps());
         String domain = Observer.findDomain(servers.values(), cluster);
@@ -198,7 +200,7 @@ public final class ArchiveReader {
 
     private List<Artifact> readManifest() throws IOException {
         if (zip.getEntry(MANIFEST) == null) {
-            throw new InvalidArchiveException("it has no manifest, so it was not made by `nats audit gather`");
+            throw new InvalidArchiveException("it has no manifest, so it was not created by `nats audit gather`");
         }
         return readTree(MANIFEST, remainingBytes.get()).properties().stream()
                 .filter(e -> zip.getEntry(e.getKey()) != null)
@@ -225,21 +227,21 @@ public final class ArchiveReader {
         try (InputStream in = new BoundedInput(
                 open(path),
                 maxBytes,
-                () -> new InvalidArchiveException(Messages.quote(path) + " in it is larger than such an answer"))) {
+                () -> new InvalidArchiveException(Messages.quote(path) + " is too large for a server response"))) {
             JsonNode tree = JSON.readTree(in);
             if (tree == null || !tree.isObject()) {
-                throw new InvalidArchiveException(Messages.quote(path) + " in it is not a JSON object");
+                throw new InvalidArchiveException(Messages.quote(path) + " is not a JSON object");
             }
             return tree;
         } catch (JsonProcessingException e) {
-            throw new InvalidArchiveException(Messages.quote(path) + " in it is not JSON, or is cut off");
+            throw new InvalidArchiveException(Messages.quote(path) + " is truncated or is not JSON");
         }
     }
 
     private InputStream open(String path) throws IOException {
         ZipEntry entry = zip.getEntry(path);
         if (entry == null) {
-            throw new InvalidArchiveException(Messages.quote(path) + " is missing in it");
+            throw new InvalidArchiveException(Messages.quote(path) + " is missing");
         }
         return new BoundedInput(zip.getInputStream(entry), remainingBytes, ArchiveReader::zipBombException);
     }
@@ -253,7 +255,7 @@ public final class ArchiveReader {
 
     private static InvalidArchiveException zipBombException() {
         return new InvalidArchiveException(
-                "it unpacks to more than " + MAX_EXPANSION_RATIO + " times its size, as no archive of a cluster does");
+                "it unpacks to more than " + MAX_EXPANSION_RATIO + " times its size, which suggests a zip bomb");
     }
 
     /** A defect of the archive, with a message for the operator. */

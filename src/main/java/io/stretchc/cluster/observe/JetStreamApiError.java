@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record JetStreamApiError(int status, int errorCode, String description) {
     /** Stands for a response that cannot be parsed. */
-    public static final JetStreamApiError NOT_JSON = new JetStreamApiError(0, 0, "the answer is not JSON");
+    public static final JetStreamApiError NOT_JSON = new JetStreamApiError(0, 0, "the response is not JSON");
 
     private static final int SERVICE_UNAVAILABLE = 503;
 

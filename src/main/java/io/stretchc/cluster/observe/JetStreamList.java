@@ -65,10 +65,10 @@ public final class JetStreamList {
             return "JetStream is not enabled for it";
         }
         if (reply instanceof Reply.TimedOut) {
-            return "no answer in time, as without a meta leader";
+            return "request timed out (expected without a meta leader)";
         }
         if (!response.isObject()) {
-            return "the answer is not from a nats-server";
+            return "the response is not from a nats-server";
         }
         return response.path("error").path("description").asText("an error");
     }

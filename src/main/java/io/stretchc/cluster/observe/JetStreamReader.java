@@ -103,7 +103,7 @@ record JetStreamReader(
                 parallelism,
                 tasks,
                 QueryFault.class,
-                () -> QueryFault.lost("Interrupted while asking the servers."));
+                () -> QueryFault.lost("Interrupted while querying the servers."));
     }
 
     private List<ServerReport> readServers(List<ServerState> servers, Detail detail, StreamCollector streams)
@@ -202,7 +202,8 @@ record JetStreamReader(
         if (accounts.size() < totalAccounts(page)) {
             gaps.add(Gap.ofServer(
                     server.name(),
-                    "reported only " + accounts.size() + " of its " + totalAccounts(page) + " accounts, repeatedly"));
+                    "reported only " + accounts.size() + " of its " + totalAccounts(page)
+                            + " accounts, despite retries"));
             return false;
         }
         return true;
@@ -226,9 +227,9 @@ record JetStreamReader(
             return parsePage(server, answer.text(), streams, failures);
         }
         String reason = reply instanceof Reply.Lost
-                ? "the connection broke twice under its answer about its JetStream: the link is bad, or the"
-                        + " answer is larger than `max_pending` of the connected server"
-                : "answered the census, but not the request about its JetStream";
+                ? "the connection dropped twice during its JSZ response: the link is unreliable, or the"
+                        + " response exceeds `max_pending` on the connected server"
+                : "responded to the ping, but not to the JSZ request";
         failures.add(Gap.ofServer(server.name(), reason));
         return MISSING;
     }
@@ -251,18 +252,17 @@ record JetStreamReader(
         try {
             page = JszParser.parse(new StringReader(text), server.name(), streams::add);
         } catch (IOException e) {
-            failures.add(
-                    Gap.ofServer(server.name(), "its answer about JetStream is not from a nats-server, or is cut off"));
+            failures.add(Gap.ofServer(server.name(), "its JSZ response is truncated or is not from a nats-server"));
             return MISSING;
         }
         if (page.has("error")) {
             JsonNode error = page.path("error");
             String description = error.path("description").asText(error.asText("an error"));
-            failures.add(Gap.ofServer(server.name(), "reports nothing about its JetStream: " + description));
+            failures.add(Gap.ofServer(server.name(), "its JSZ request failed: " + description));
             return page;
         }
         if (!page.path("server").path("id").asText().equals(server.now().id())) {
-            failures.add(Gap.ofServer(server.name(), "its answer names another server"));
+            failures.add(Gap.ofServer(server.name(), "its JSZ response came from another server"));
             return MISSING;
         }
         return page;

@@ -130,7 +130,7 @@ public final class Observer {
         }
         List<Doorkeeper> greetings = system.doorkeepers();
         responding.addAll(queryDirectly(findUnanswered(greetings, responding), expected, gaps));
-        expected.findMissing(responding).forEach(name -> gaps.add(Gap.ofServer(name, "did not answer")));
+        expected.findMissing(responding).forEach(name -> gaps.add(Gap.ofServer(name, "unreachable")));
         String connectedId = system.serverId();
         String cluster = expected.selectCluster(responding, s -> s.now().id().equals(connectedId));
         String domain = findDomain(responding, cluster);
@@ -206,8 +206,8 @@ public final class Observer {
             String name = greeting.name().isEmpty() ? greeting.id() : greeting.name();
             gaps.add(Gap.ofServer(
                     new ServerName(name),
-                    "it accepts connections and claims to be in cluster " + Messages.quote(greeting.cluster())
-                            + ", but does not answer through the cluster that was asked"));
+                    "accepts connections and reports cluster " + Messages.quote(greeting.cluster())
+                            + ", but is not reachable through the connected cluster"));
             JsonNode server = JsonNodeFactory.instance
                     .objectNode()
                     .put("id", greeting.id())
@@ -228,17 +228,16 @@ public final class Observer {
         ClusterQuery.Reply reply = system.ask("$SYS.REQ.USER.INFO", "", timeouts.request());
         if (reply instanceof ClusterQuery.Reply.TimedOut) {
             return QueryFault.lost(
-                    "No server answers, not even the connected one. It may be suspended or cut off, or the login may"
-                            + " not publish to `$SYS.REQ.>`.");
+                    "no server responds, not even the connected one\n\nIt may be suspended or partitioned, or the"
+                            + " user may lack permission to publish to `$SYS.REQ.>`.");
         }
         String account = reply.tree().path("data").path("account").asText("");
         String cause = account.isEmpty()
-                ? "No server answers: the login is not to the system account."
-                : "The login is to the account " + Messages.quote(account)
-                        + ", where no server answers system requests.";
-        return QueryFault.login(cause
-                + " Observing a cluster requires a login to its system account. If this one comes from"
-                + " `NATS_USER` in your environment, unset it.");
+                ? "the credentials are not for the system account"
+                : "the credentials are for account " + Messages.quote(account) + ", which is not the system account";
+        return QueryFault.login(
+                cause + "\n\nPass credentials for the system account. If `NATS_USER` in your environment selects the"
+                        + " wrong user, unset it.");
     }
 
     /** Returns the JetStream domain of a cluster, or null. */
@@ -265,7 +264,7 @@ public final class Observer {
         for (String text : replies) {
             Optional<ServerState> server = parseServer(JsonText.parseOrMissing(text), expected, gaps);
             if (server.isEmpty()) {
-                gaps.add(Gap.ofCensus("an answer is not from a nats-server"));
+                gaps.add(Gap.ofCensus("a ping response is not from a nats-server"));
             }
             server.ifPresent(s -> byId.putIfAbsent(s.now().id(), s));
         }

@@ -84,7 +84,7 @@ public final class ServerPingMonitor implements ClusterQuery {
                     repliesById.wait(POLL_MILLIS);
                 }
             } catch (InterruptedException e) {
-                throw Threads.restoreInterrupt(QueryFault.lost("Interrupted while asking the servers."));
+                throw Threads.restoreInterrupt(QueryFault.lost("Interrupted while querying the servers."));
             }
             return recentReplies();
         }

@@ -38,7 +38,7 @@ final class ServerReplyParser {
         Optional<ServerVersion> parsedVersion =
                 ServerVersion.parse(version.replaceFirst("[-+].*", "")); // as in 2.11.0-RC.1
         if (parsedVersion.isEmpty()) {
-            gaps.add(Gap.ofServer(name, "its version `" + version + "` is not one of nats-server"));
+            gaps.add(Gap.ofServer(name, "`" + version + "` is not a valid nats-server version"));
         }
         String start = statistics.path("start").textValue();
         var now = new ServerState.Now(id, start, null, null, null, Usage.NONE, null, parseLinks(server, statistics));

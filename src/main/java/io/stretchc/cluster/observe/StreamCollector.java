@@ -162,7 +162,7 @@ final class StreamCollector {
                 gaps.add(Gap.ofStream(
                         key.account(),
                         key.stream(),
-                        "its configuration has a value that looks like a secret, which is redacted in output"));
+                        "a value in its configuration appears to be a secret, and is redacted in output"));
             }
         });
         return gaps;

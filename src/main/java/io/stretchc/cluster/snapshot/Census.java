@@ -117,15 +117,13 @@ public record Census(
     public String describeConnectedClusters() {
         return connectedClusters.isEmpty()
                 ? ""
-                : "The login also reaches " + describeClusters(connectedClusters) + ". This is about "
-                        + Messages.quote(cluster) + " only.";
+                : "The connection also reaches " + describeClusters(connectedClusters)
+                        + ". This command covers only cluster " + Messages.quote(cluster) + ".";
     }
 
     private static String describeClusters(List<String> clusters) {
         return clusters.stream()
-                .map(name -> name.isEmpty()
-                        ? "servers outside any cluster"
-                        : "servers of the cluster " + Messages.quote(name))
+                .map(name -> name.isEmpty() ? "standalone servers" : "cluster " + Messages.quote(name))
                 .collect(Collectors.joining(", "));
     }
 
@@ -133,17 +131,15 @@ public record Census(
     public String describeForeignClusters() {
         String others = describeClusters(foreignClusters);
         if (!versions.isEmpty()) {
-            return Messages.format(
-                    "The addresses lead to more than one cluster: to `%s`, and also to %s.", cluster, others);
+            return Messages.format("The server addresses lead to more than one cluster: `%s` and %s.", cluster, others);
         }
         String joinRemedy = Messages.format("""
-                If one of them is to become part of the cluster: `stretchc plan converge` says what becomes of its
-                streams.""");
+                To add one of them to the cluster, run `stretchc plan`, which explains what happens to its streams.""");
         String renameRemedy = Messages.format("""
-                If you renamed the cluster in the topology, change the name back: a running cluster must keep its
-                name.""");
+                If you renamed the cluster in the topology, change the name back: a running cluster cannot be
+                renamed.""");
         return Messages.format(
-                "No server of the cluster `%s` answers, only %s. %s",
+                "Cluster `%s` was not found: the server addresses lead to %s. %s",
                 cluster, others, foreignClusters.equals(List.of("")) ? joinRemedy : renameRemedy);
     }
 

@@ -45,7 +45,7 @@ public record Gap(
 
     /** Creates a gap in the discovery of servers that cannot be attributed to any one of them. */
     public static Gap ofCensus(String reason) {
-        return new Gap("census", reason);
+        return new Gap("discovery", reason);
     }
 
     public Kind kind() {

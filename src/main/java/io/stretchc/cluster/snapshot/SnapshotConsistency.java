@@ -43,7 +43,7 @@ public final class SnapshotConsistency {
         checkMetaGroup(snapshot.meta());
         var streamIds = new HashSet<List<String>>();
         for (StreamState stream : snapshot.streams()) {
-            String group = "the stream " + Messages.quote(stream.name()) + " of " + Messages.quote(stream.account());
+            String group = "stream " + Messages.quote(stream.account() + "/" + stream.name());
             if (!streamIds.add(List.of(stream.account(), stream.name()))) {
                 report("%s is listed twice", group);
             }
@@ -53,9 +53,7 @@ public final class SnapshotConsistency {
 
     private void checkPeerId(ServerName name, String peer, String group) {
         if (!peerIdOf(name).equals(peer)) {
-            report(
-                    "in %s, the server `%s` has the peer id `%s`, but the one of its name is `%s`",
-                    group, name, peer, peerIdOf(name));
+            report("in %s, server `%s` has peer id `%s`, but its name gives `%s`", group, name, peer, peerIdOf(name));
         }
     }
 
@@ -63,12 +61,12 @@ public final class SnapshotConsistency {
         String group = "the meta group";
         if (meta.size() < meta.members().size()) {
             report(
-                    "%s has %s members, but lists %s",
+                    "%s has %s peers, but lists %s",
                     group, meta.size(), meta.members().size());
         }
         for (ServerName claimant : meta.now().claims()) {
             if (!responding.contains(claimant)) {
-                report("`%s` claims to lead %s, but did not answer", claimant, group);
+                report("`%s` claims to lead %s, but is unreachable", claimant, group);
             }
         }
         ServerName leader = meta.now().leader();
@@ -86,37 +84,36 @@ public final class SnapshotConsistency {
         checkReplicas(stream, group);
         for (ConsumerState consumer : stream.consumers()) {
             ServerName leader = consumer.now() == null ? null : consumer.now().leader();
-            checkMembers(
-                    consumer.members(), leader, "the consumer " + Messages.quote(consumer.name()) + " of " + group);
+            checkMembers(consumer.members(), leader, "consumer " + Messages.quote(consumer.name()) + " of " + group);
         }
     }
 
     private void checkReplicas(StreamState stream, String group) {
         boolean hasReplicas = !stream.now().replicas().isEmpty();
         if (hasReplicas && stream.members().isEmpty()) {
-            report("%s has copies, but no members", group);
+            report("%s has replicas, but no peers", group);
         }
         if (hasReplicas && stream.config().replicas() <= 0) {
-            report("%s has copies, but no replicas", group);
+            report("%s has replicas, but a replica count of 0", group);
         }
         var holders = new HashSet<ServerName>();
         for (StreamState.Replica replica : stream.now().replicas()) {
             ServerName server = replica.server();
             if (!responding.contains(server)) {
-                report("`%s` reports a copy of %s, but did not answer", server, group);
+                report("`%s` reports a replica of %s, but is unreachable", server, group);
             }
             if (!holders.add(server)) {
-                report("`%s` reports two copies of %s", server, group);
+                report("`%s` reports two replicas of %s", server, group);
             }
             if (!isPlausible(replica)) {
                 report(
-                        "the copy of %s on `%s` has %s messages from %s to %s",
+                        "the replica of %s on `%s` has %s messages in sequences %s to %s",
                         group, server, replica.messages(), replica.firstSequence(), replica.lastSequence());
             }
         }
         ServerName leader = stream.now().leader();
         if (leader != null && !holders.contains(leader)) {
-            report("`%s` leads %s, but reports no copy of it", leader, group);
+            report("`%s` leads %s, but reports no replica of it", leader, group);
         }
     }
 
@@ -134,14 +131,14 @@ public final class SnapshotConsistency {
         var peers = new HashSet<String>();
         for (Member member : members) {
             if (!peers.add(member.peer())) {
-                report("%s counts the peer `%s` twice", group, member.peer());
+                report("%s lists peer `%s` twice", group, member.peer());
             }
             if (member.name() != null) {
                 checkPeerId(member.name(), member.peer(), group);
             }
             if (member.now().lag() < 0) {
                 report(
-                        "%s has a member that is %s entries behind",
+                        "%s has a peer that is %s entries behind",
                         group, member.now().lag());
             }
         }
@@ -149,10 +146,10 @@ public final class SnapshotConsistency {
             return;
         }
         if (!responding.contains(leader)) {
-            report("`%s` leads %s, but did not answer", leader, group);
+            report("`%s` leads %s, but is unreachable", leader, group);
         }
         if (!peers.isEmpty() && !peers.contains(peerIdOf(leader))) {
-            report("`%s` leads %s, but is no member of it", leader, group);
+            report("`%s` leads %s, but is not one of its peers", leader, group);
         }
     }
 

@@ -72,20 +72,21 @@ public record StreamState(
             return Optional.empty();
         }
         if (current == null) {
-            return Optional.of("The stream held messages up to " + earlier.lastSequence() + ", but no copy is left.");
+            return Optional.of(
+                    "The stream had messages up to sequence " + earlier.lastSequence() + ", but no replica is left.");
         }
         // Deletion and expiry never lower the last sequence.
         if (current.lastSequence() < earlier.lastSequence()) {
-            return Optional.of("The stream ends at " + current.lastSequence() + ", but ended at "
-                    + earlier.lastSequence() + " before: acknowledged messages may be lost.");
+            return Optional.of("Acknowledged messages may be lost: the last sequence has decreased from "
+                    + earlier.lastSequence() + " to " + current.lastSequence() + ".");
         }
         // They do lower the message count: limits advance the first sequence, and other settings leave holes.
         if (current.messages() < earlier.messages()
                 && current.firstSequence() == earlier.firstSequence()
                 && before.config().hasLimitsRetention()
                 && !before.config().parsed().canExpireInteriorMessages()) {
-            return Optional.of("The stream holds " + current.messages() + " messages, but held " + earlier.messages()
-                    + " before, from the same first sequence on: acknowledged messages may be lost.");
+            return Optional.of("Acknowledged messages may be lost: the message count has decreased from "
+                    + earlier.messages() + " to " + current.messages() + ", although the first sequence is unchanged.");
         }
         return Optional.empty();
     }
@@ -191,14 +192,13 @@ public record StreamState(
 
         /** Describes the problem, from the point of view of the stream that copies from this origin. */
         public String describe() {
-            String answer = error == null ? "" : " Its answer was: " + Messages.quote(error) + ".";
+            String answer = error == null ? "" : " Last error: " + Messages.quote(error) + ".";
             if (!isDisconnected()) {
-                return Messages.format(
-                        "The stream `%s` has %s messages that were not copied yet.%s", name, lag, answer);
+                return Messages.format("The stream is %s messages behind its origin `%s`.%s", lag, name, answer);
             }
             String since = sinceContact == null ? "yet" : "for " + sinceContact.toSeconds() + " s";
             return Messages.format(
-                    "The stream copies from `%s`, but its leader has not heard of it %s.%s", name, since, answer);
+                    "The stream leader has had no contact with its origin `%s` %s.%s", name, since, answer);
         }
     }
 

@@ -82,8 +82,8 @@ public final class BootCheck {
                 .or(() -> inAnyPartition(this::startIfSiteKeptRunning))
                 .or(() -> inAnyPartition(this::startIfLeaderConfirms))
                 .orElseGet(() -> new Decision(Outcome.WAIT, Messages.format("""
-                        Its site may have been declared lost: no member that outlasted it is reachable in its site, and
-                        no meta leader rules out a failover.""")));
+                        Its site may have been declared lost. No reachable server of that site stayed up while it
+                        was down, and no meta leader can rule out a failover.""")));
     }
 
     private Optional<Decision> inAnyPartition(Function<Partition, Optional<Decision>> rule) {
@@ -107,7 +107,7 @@ public final class BootCheck {
                 .map(leader -> new Decision(
                         Outcome.FENCED,
                         Messages.format(
-                                "It was removed from the cluster: the meta leader `%s` does not list it as a member.",
+                                "It was removed from the cluster: the meta leader `%s` does not list it as a peer.",
                                 leader)));
     }
 
@@ -125,7 +125,7 @@ public final class BootCheck {
 
     private Optional<Decision> waitIfUnsettled(Partition partition) {
         if (partition.snapshot().meta().hasRecentHeartbeat(candidate.name())) {
-            return waitBecause("The meta leader has just heard from a server with its name.");
+            return waitBecause("The meta leader just received a heartbeat from a server with its name.");
         }
         return partition.isRescueActive()
                 ? waitBecause("A failover is in progress: the quorum of the meta group is lowered.")
@@ -152,7 +152,7 @@ public final class BootCheck {
                 .findFirst()
                 .map(s -> new Decision(
                         Outcome.START,
-                        Messages.format("It is still a member, and `%s` kept running while it was down.", s.name())));
+                        Messages.format("It is still a peer, and `%s` kept running while it was down.", s.name())));
     }
 
     /** A standby server runs among the survivors: in any site but the one whose name it has. */
@@ -167,7 +167,7 @@ public final class BootCheck {
                 .filter(leader -> !isFailoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
                 .map(leader -> new Decision(
                         Outcome.START,
-                        Messages.format("The meta leader `%s` has a quorum and lists it as a member.", leader)));
+                        Messages.format("The meta leader `%s` has a quorum and lists it as a peer.", leader)));
     }
 
     /** An arbiter that started meanwhile, or a removed peer of the same site, is the beginning of a failover. */

@@ -73,7 +73,7 @@ public record CheckContext(
 
     /** Returns the beginning of a sentence about what is uncertain because of partially observed servers. */
     String uncertaintyPrefix() {
-        return "Not certain, since " + Messages.quoteAll(membership.partiallyObserved()) + " did not tell everything: ";
+        return "Incomplete response from " + Messages.quoteAll(membership.partiallyObserved()) + ": ";
     }
 
     /**

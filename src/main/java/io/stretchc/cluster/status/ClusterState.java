@@ -2,7 +2,7 @@ package io.stretchc.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The overall state of a cluster, roughly from best to worst. {@link Headline} decides which one applies. */
+/** The overall state of a cluster, roughly from best to worst. {@link HealthAssessment} decides which one applies. */
 public enum ClusterState {
     /** Every server is reachable, the meta group is complete, and every stream has its replicas. */
     @JsonProperty("healthy")
@@ -34,7 +34,7 @@ public enum ClusterState {
         this.title = title;
     }
 
-    /** The name that messages use. */
+    /** The value of {@code state} in the JSON of {@code status}. */
     public String title() {
         return title;
     }

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of {@code stretchc status}: a live cluster compared with its topology.
  *
- * @param headline one sentence with the numbers, which starts with the name of the state
+ * @param headline the name of the state, and its cause
  * @param servers the declared servers, then others that responded, each sorted by name
  * @param streams the number of observed streams
  * @param undeclaredStreams how many of them the topology does not declare
@@ -30,4 +31,5 @@ public record ClusterStatus(
         @JsonProperty("faults") List<Problem> clusterProblems,
         @JsonProperty("warnings") List<String> warnings,
         @JsonProperty("next") List<NextStep> nextSteps,
-        @JsonProperty("split_brain") @Nullable SplitBrain splitBrain) {}
+        @JsonProperty("split_brain") @Nullable SplitBrain splitBrain,
+        @JsonIgnore Overview overview) {}

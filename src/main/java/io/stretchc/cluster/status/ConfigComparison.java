@@ -56,9 +56,9 @@ public record ConfigComparison(
         }
         String hint = differingSettings == null
                 ? ""
-                : " The settings that the server reports are the same; `verify --config FILE` names the settings that differ.";
+                : " The settings that the server reports match. To compare all settings, run `stretchc verify --config FILE`.";
         return Optional.of(Messages.format(
-                "The server runs the configuration %s, but the compiled one is %s (`%s`).%s",
+                "The running configuration has digest %s, but the compiled one has %s (`%s`).%s",
                 abbreviate(runningDigest), abbreviate(expectedDigest), model.configPath(), hint));
     }
 

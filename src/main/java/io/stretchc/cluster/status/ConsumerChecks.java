@@ -53,10 +53,10 @@ final class ConsumerChecks {
                 .distinct()
                 .toList();
         List<String> names = consumers.stream().map(ConsumerState::name).toList();
-        String subject = consumers.size() == 1 ? "The consumer" : "The consumers";
-        String elsewhere = unreachable.isEmpty() ? "" : text("; others can be on %s", unreachable);
+        String subject = consumers.size() == 1 ? "Consumer" : "Consumers";
+        String elsewhere = unreachable.isEmpty() ? "" : " " + text("Replicas may be on %s.", unreachable);
         String message = text(
-                "%s %s [delivers|deliver] nothing, and [keeps its|keep their] position: too few copies answer%s.",
+                "%s %s [has|have] no quorum and [delivers|deliver] no messages. [Its position is|Their positions are] kept.%s",
                 subject, names, elsewhere);
         if (stream.now().leader() != null) {
             findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, unreachable, "%s", message);
@@ -72,8 +72,7 @@ final class ConsumerChecks {
         ConsumerState.Now position = consumer.now();
         if (position == null) {
             findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, List.of(), """
-                    No server leads the consumer %s, so it delivers nothing, although enough of its members answer; an
-                    election takes up to 20 s.""", name);
+                    Consumer %s delivers no messages: it has a quorum, but no leader. An election takes up to 20 s.""", name);
             return;
         }
         int actual = members.size();
@@ -83,7 +82,7 @@ final class ConsumerChecks {
                     IV210,
                     stream,
                     consumer,
-                    "%s has %s [member|members] for %s [replica|replicas]: %s.",
+                    "Consumer %s has %s [peer|peers] for %s [replica|replicas]: %s.",
                     name,
                     actual,
                     wanted,
@@ -94,7 +93,7 @@ final class ConsumerChecks {
                         && stream.members().stream().noneMatch(s -> s.peer().equals(m.peer())))
                 .toList();
         if (!stale.isEmpty()) {
-            findings.addConsumerNotIntact(IV105, stream, consumer, "%s counts former members: %s.", name, stale);
+            findings.addConsumerNotIntact(IV105, stream, consumer, "Consumer %s has stale peers: %s.", name, stale);
         }
         List<Member> lagging = members.stream()
                 .filter(m -> context.membership().isLagging(m) && m.now().lag() > NORMAL_LAG_LIMIT)
@@ -105,7 +104,7 @@ final class ConsumerChecks {
                     CATCHING_UP,
                     stream,
                     lagging,
-                    "%s is more than %s entries behind on %s.",
+                    "Consumer %s is more than %s Raft entries behind on %s.",
                     name,
                     NORMAL_LAG_LIMIT,
                     lagging);
@@ -126,21 +125,20 @@ final class ConsumerChecks {
         if (position.ackFloor() > position.delivered()) {
             findings.addConsumerNotIntact(
                     IV210, stream, consumer, """
-                    Messages up to %s are acknowledged in %s, but only messages up to %s were
-                    delivered.""", position.ackFloor(), name, position.delivered());
+                    Consumer %s has ack floor %s, but has only delivered up to sequence %s.""", name, position.ackFloor(), position.delivered());
         } else if (consumerEnd > streamEnd && context.isProvenIdle(stream)) {
             findings.addConsumerNotIntact(
                     IV210,
                     stream,
                     consumer,
-                    "%s has read up to %s, but the stream ends at %s.",
+                    "Consumer %s is at sequence %s, but the last sequence of the stream is %s.",
                     name,
                     consumerEnd,
                     streamEnd);
         } else if (consumerEnd > streamEnd) {
             findings.addUnknown(IV210, CheckContext.subject(stream, consumer), """
-                    %s has read up to %s, but the stream ends at %s, which can be normal while messages
-                    arrive.""", name, consumerEnd, streamEnd);
+                    Consumer %s is at sequence %s, but the last sequence of the stream is %s. This can be normal
+                    while messages are being published.""", name, consumerEnd, streamEnd);
         }
     }
 
@@ -162,8 +160,8 @@ final class ConsumerChecks {
                 && !consumer.parsedConfig().isFiltered()) {
             findings.addStreamProblem(
                     IV406, CONSUMER_OVERTAKEN, stream, List.of(), """
-                    The limits of the stream removed messages %s to %s before `%s` had read them. If they matter, raise
-                    the limits, and look why it does not read.""", next, first - 1, consumer.name());
+                    Stream limits removed messages %s to %s before they were delivered to consumer `%s`. If they
+                    matter, raise the limits and find out why the consumer is behind.""", next, first - 1, consumer.name());
         }
     }
 
@@ -182,12 +180,16 @@ final class ConsumerChecks {
             ConsumerState.Now position = current.map(ConsumerState::now).orElse(null);
             if (current.isEmpty()) {
                 findings.addConsumerNotIntact(
-                        IV301, baseline, before, "`%s` existed before and no longer exists.", before.name());
+                        IV301,
+                        baseline,
+                        before,
+                        "Consumer `%s` is in the earlier snapshot, but no longer exists.",
+                        before.name());
             } else if (oldPosition != null && position == null) {
                 findings.addUnknown(
                         IV303,
                         CheckContext.subject(baseline, before),
-                        "`%s` has no leader to report its ack floor, which was %s.",
+                        "Consumer `%s` has no leader, so its ack floor (earlier: %s) cannot be compared.",
                         before.name(),
                         oldPosition.ackFloor());
             } else if (oldPosition != null && position != null && position.ackFloor() < oldPosition.ackFloor()) {
@@ -195,7 +197,7 @@ final class ConsumerChecks {
                         IV303,
                         baseline,
                         before,
-                        "The ack floor of `%s` is %s, but was %s before.",
+                        "The ack floor of consumer `%s` has decreased to %s from %s.",
                         before.name(),
                         position.ackFloor(),
                         oldPosition.ackFloor());

@@ -41,7 +41,11 @@ public final class DeclaredStreamIndex {
 
     /** Finds the declaration of an observed stream. */
     public Optional<StreamSpec> find(StreamState stream) {
-        return Optional.ofNullable(streams.get(List.of(stream.account(), stream.name())));
+        return find(stream.account(), stream.name());
+    }
+
+    Optional<StreamSpec> find(String account, String name) {
+        return Optional.ofNullable(streams.get(List.of(account, name)));
     }
 
     /** Returns the normalised tags of a stream's declared placement. */

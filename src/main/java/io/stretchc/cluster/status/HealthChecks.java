@@ -103,7 +103,7 @@ public final class HealthChecks {
                         invariant,
                         "cluster",
                         Verdict.UNKNOWN,
-                        context.uncertaintyPrefix() + "not every stream was seen."));
+                        context.uncertaintyPrefix() + "some streams could not be checked."));
             } else {
                 findings.add(new Finding(invariant, "cluster", Verdict.HOLDS, checked));
             }

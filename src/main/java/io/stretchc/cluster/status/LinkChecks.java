@@ -75,8 +75,8 @@ final class LinkChecks {
                     SERVERS,
                     servers,
                     """
-                    These servers have no route to each other, so clients at one do not reach what is at the other: %s
-                    (%s %s).""",
+                    Routes are missing between %s (%s %s). Clients on one of these servers cannot reach streams or
+                    clients on the other.""",
                     missingRoutes,
                     sites.size() == 1 ? "site" : "sites",
                     sites);
@@ -109,8 +109,7 @@ final class LinkChecks {
                     .filter(entry -> !entry.getValue().gateways().contains(remote.name()))
                     .map(Map.Entry::getKey)
                     .toList();
-            String text =
-                    "These servers have no gateway connection to the cluster " + Messages.quote(remote.name()) + ": ";
+            String text = "The gateway to cluster " + Messages.quote(remote.name()) + " is disconnected on";
             findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
     }
@@ -133,7 +132,7 @@ final class LinkChecks {
                     .map(ServerModel::name)
                     .filter(n -> !leaf.remotes().isEmpty() && !connected.contains(n.text()))
                     .toList();
-            String text = "These servers of the leaf cluster " + Messages.quote(leaf.name()) + " are not connected: ";
+            String text = "Disconnected servers of leaf cluster " + Messages.quote(leaf.name()) + ":";
             findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
     }
@@ -167,7 +166,7 @@ final class LinkChecks {
 
     private static String describeExpiry(SortedMap<ServerName, String> expiries, int days) {
         String firstDate = Collections.min(expiries.values()).substring(0, "YYYY-MM-DD".length());
-        return "Certificates end within " + days + " days, the first on " + firstDate + ", on";
+        return "TLS certificates expire within " + days + " days (earliest: " + firstDate + ") on";
     }
 
     private static Duration timeBetween(String now, String end) {

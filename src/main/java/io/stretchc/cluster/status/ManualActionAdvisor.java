@@ -15,35 +15,33 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     void addSteps() {
         if (!inputs.duplicateProcesses().isEmpty()) {
             addCheckAgainStep(
-                    "Two processes have one name, and no plan is possible while both run. Stop the one that started last,"
-                            + " and keep it from starting again: " + String.join("; ", inputs.duplicateProcesses())
-                            + ". Then look again:");
+                    "Two processes use the same server name, so no plan can be created. Stop and fence the newer one: "
+                            + String.join("; ", inputs.duplicateProcesses()) + ". Then run:");
             return;
         }
         var slowServers = new ArrayList<>(inputs.membership().partiallyObserved());
         slowServers.removeAll(inputs.serversWith(ProblemKind.ROUTE_MISSING));
         if (!slowServers.isEmpty()) {
             addCheckAgainStep(ReachabilityText.describePartiallyObserved(slowServers)
-                    + " Change nothing on this ground. Look again, best on a machine near the servers:");
+                    + " Do not act on this status. Check again, preferably from a host near the servers:");
         }
         addDataProtectionSteps();
         if (inputs.meta().isolated()) {
-            addManualStep("Check the links between the servers: they answer but do not reach the meta leader.");
+            addManualStep("Check the routes between the servers: they are up, but cannot reach the meta leader.");
         }
         List<ServerName> unreachable = inputs.membership().unreachable();
         if (inputs.meta().rescue() && !unreachable.isEmpty()) {
             addManualStep("Do not start " + Messages.quoteAll(unreachable)
-                    + " yet: a rescue runs, for 5 minutes at most, and meanwhile each half of the cluster could elect a"
-                    + " leader of its own. `stretchc apply` starts servers when it is safe.");
+                    + " yet. While the quorum is lowered (at most 5 minutes), that can cause split-brain."
+                    + " `stretchc apply` starts servers when it is safe.");
         }
         addStreamRemedies();
         boolean hasMetaLeader = inputs.meta().size() == 0 || inputs.meta().leader() != null;
-        if (hasMetaLeader
-                && (inputs.countCatchingUp() > 0 || !inputs.meta().lagging().isEmpty())) {
+        if (hasMetaLeader && inputs.isCatchingUp()) {
             steps.add(NextStep.run(
                     NextStep.Kind.CHECK_AGAIN,
-                    "Replicas are catching up by themselves. If one stays behind for minutes, let"
-                            + " another server lead its stream: `nats stream cluster step-down STREAM`. Watch them:",
+                    "Wait for the replicas to catch up. If one lags for minutes, elect another leader with"
+                            + " `nats stream cluster step-down STREAM`. To follow the progress, run:",
                     "stretchc status --watch " + commandSuffix));
         }
         addInvariantRemedies();
@@ -56,16 +54,16 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     private void addDataProtectionSteps() {
         for (Problem problem : inputs.problems()) {
             if (problem.kind() == ProblemKind.LEADER_BEHIND) {
-                addManualStep("Only " + Messages.quote(problem.servers().get(1)) + " has all messages of "
-                        + Messages.quote(problem.stream()) + ". Do not stop or restart it, and stop the writers.");
+                addManualStep("Stop publishing to " + pathOf(problem) + ", and do not stop or restart "
+                        + Messages.quote(problem.servers().get(1)) + ": it is the only server that has all messages.");
             } else if (problem.kind() == ProblemKind.MESSAGES_LOST) {
-                addManualStep("Acknowledged messages of " + Messages.quote(problem.stream())
-                        + " may be lost. Save the store of every server that ever had a copy before you start, stop or"
-                        + " empty it.");
+                addManualStep("Acknowledged messages of " + pathOf(problem)
+                        + " may be lost. Back up the store of every server that ever had a replica, before you start,"
+                        + " stop or wipe it.");
             } else if (problem.kind() == ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE) {
-                addManualStep("Copy the store of " + Messages.quoteAll(problem.servers())
-                        + " before you start it: the copies of " + Messages.quote(problem.stream())
-                        + " that answer are empty, and can overwrite what it has.");
+                addManualStep("Back up the store of " + Messages.quoteAll(problem.servers())
+                        + " before any restart. The reachable replicas of " + pathOf(problem)
+                        + " are empty, and can overwrite its messages.");
             }
         }
     }
@@ -123,5 +121,9 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
 
     private void addManualStep(String text) {
         steps.add(NextStep.manual(text));
+    }
+
+    private static String pathOf(Problem problem) {
+        return DisplayedNames.stream(problem.account(), problem.stream());
     }
 }

@@ -43,14 +43,14 @@ final class MetaChecks {
         checkQuorum(context, findings);
         List<ServerName> claims = context.snapshot().meta().now().claims();
         if (claims.isEmpty()) {
-            findings.addMetaGroupProblem(IV101, META_LEADERLESS, claims, "No server claims to be the leader.");
+            findings.addMetaGroupProblem(IV101, META_LEADERLESS, claims, "There is no meta leader.");
         } else if (claims.size() > 1) {
             findings.addMetaGroupProblem(IV101, META_SPLIT, claims, "%s%s.", ReachabilityText.CLAIMS, claims);
         }
         ServerName leader = context.snapshot().meta().now().leader();
         if (leader == null) {
             for (Invariant invariant : List.of(IV102, IV103, IV208)) {
-                findings.addUnknown(invariant, META_GROUP, "The meta group has no leader that could tell.");
+                findings.addUnknown(invariant, META_GROUP, "Cannot be checked without a meta leader.");
             }
             return;
         }
@@ -71,7 +71,7 @@ final class MetaChecks {
                     IV101,
                     META_VIEWS_DIFFER,
                     dissenting,
-                    "`%s` leads the meta group, but these servers name another leader or none: %s.",
+                    "The meta leader is `%s`, but %s [reports|report] another leader or none.",
                     leader,
                     dissenting);
         }
@@ -89,15 +89,14 @@ final class MetaChecks {
                 .toList();
         if (!absent.isEmpty()) {
             findings.addMetaGroupProblem(IV102, SERVER_LEFT_OUT, absent, """
-                    The meta group does not count %s, so no stream is placed there. `stretchc plan` takes back what a
-                    recovery removed.""", absent);
+                    %s [is|are] not in the meta group, so no streams can be placed there.""", absent);
         }
         if (context.membership().sharesMetaGroup()) {
             return; // members that this topology lacks may belong to a connected cluster
         }
         if (!extra.isEmpty()) {
             findings.addMetaGroupProblem(
-                    IV102, STANDBY_RUNNING, context.namesOf(extra), "The meta group also counts %s.", extra);
+                    IV102, STANDBY_RUNNING, context.namesOf(extra), "The meta group has additional peers: %s.", extra);
         } else if (absent.isEmpty()
                 && meta.size()
                         != voters.size() + context.membership().partners().size()) {
@@ -105,7 +104,7 @@ final class MetaChecks {
                     IV102,
                     MEMBER_UNKNOWN,
                     List.of(),
-                    "The meta group counts %s members, but the topology has %s.",
+                    "The meta group has %s peers, but the topology declares %s.",
                     meta.size(),
                     voters.size());
         }
@@ -117,7 +116,7 @@ final class MetaChecks {
                     IV105,
                     MEMBER_UNKNOWN,
                     context.namesOf(unknown),
-                    "The meta group counts members that the topology does not have: %s.",
+                    "The meta group has peers that are not in the topology: %s.",
                     unknown);
         }
     }
@@ -145,9 +144,7 @@ final class MetaChecks {
                     IV103,
                     SERVER_UNREACHABLE,
                     context.namesOf(unreachable),
-                    """
-                    %s of %s members answer, %s are needed; these do not answer:
-                    %s.""",
+                    "%s/%s peers are up (quorum is %s). Unreachable: %s.",
                     remaining,
                     meta.size(),
                     meta.majority(),
@@ -160,7 +157,7 @@ final class MetaChecks {
                     IV103,
                     META_BEHIND,
                     context.namesOf(lagging),
-                    "These members do not keep up with the leader: %s.",
+                    "%s [is|are] lagging behind the meta leader.",
                     lagging);
         }
     }
@@ -178,8 +175,7 @@ final class MetaChecks {
             int natural = Quorum.of(size);
             if (view.rescue() || (view.quorumNeeded() > 0 && view.quorumNeeded() != natural)) {
                 lowered.add(server.name());
-                numbers = text(
-                        "%s of %s members can decide, and a majority is %s, on", view.quorumNeeded(), size, natural);
+                numbers = text("The quorum is %s of %s peers, instead of %s, on", view.quorumNeeded(), size, natural);
             }
         }
         findings.addProblemOfServers(IV104, QUORUM_LOWERED, lowered, numbers + " ");
@@ -197,7 +193,7 @@ final class MetaChecks {
                     IV208,
                     META_LEADER_MISPLACED,
                     List.of(leader),
-                    "`%s` leads the meta group, but its leader belongs in %s.",
+                    "The meta leader `%s` is not in the preferred site (%s).",
                     leader,
                     preferred);
         }

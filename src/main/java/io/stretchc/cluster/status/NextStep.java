@@ -13,19 +13,29 @@ import org.jspecify.annotations.Nullable;
  * @param command the command line to run; null for a manual step
  * @param servers the servers that need a stand-in, for {@link Kind#DECLARE_STAND_INS}; otherwise empty
  * @param remedy the remedy that the text ends with, so that no later step repeats it; null if there is none
+ * @param choice the parts of the text if this step is one of several alternatives; otherwise null
  */
 public record NextStep(
         @JsonProperty("kind") Kind kind,
         @JsonProperty("text") String text,
         @JsonProperty("command") @Nullable String command,
         @JsonProperty("servers") List<ServerName> servers,
-        @JsonIgnore @Nullable Remedy remedy) {
+        @JsonIgnore @Nullable Remedy remedy,
+        @JsonIgnore @Nullable Choice choice) {
+    /**
+     * One answer to a question that only the operator can decide.
+     *
+     * @param question what to find out; the same in all alternatives
+     * @param label the answer, in a few words
+     * @param instruction what to do in that case
+     */
+    public record Choice(String question, String label, String instruction) {}
     /** What the operator is asked to do. */
     public enum Kind {
         /** Create the plan that brings the cluster to its declared state. */
         @JsonProperty("plan")
         PLAN,
-        /** Create a plan with {@code --away}, if the unreachable servers will return with their disks. */
+        /** Create a plan with {@code --unavailable}, if the unreachable servers will return with their disks. */
         @JsonProperty("plan_away")
         PLAN_AWAY,
         /** Create a plan with {@code --lost}, if the unreachable servers are permanently lost. */
@@ -50,18 +60,24 @@ public record NextStep(
     }
 
     public static NextStep run(Kind kind, String text, String command) {
-        return new NextStep(kind, text, command, List.of(), null);
+        return new NextStep(kind, text, command, List.of(), null, null);
     }
 
     public static NextStep manual(String text) {
-        return new NextStep(Kind.MANUAL, text, null, List.of(), null);
+        return new NextStep(Kind.MANUAL, text, null, List.of(), null, null);
     }
     /** Creates a manual step whose text ends with the rendered remedy. */
     public static NextStep manual(String text, Remedy remedy) {
-        return new NextStep(Kind.MANUAL, text, null, List.of(), remedy);
+        return new NextStep(Kind.MANUAL, text, null, List.of(), remedy, null);
     }
 
     public static NextStep declareStandIns(String text, List<ServerName> servers) {
-        return new NextStep(Kind.DECLARE_STAND_INS, text, null, servers, null);
+        return new NextStep(Kind.DECLARE_STAND_INS, text, null, servers, null, null);
+    }
+
+    /** Returns this step as what to do for one answer to a question. */
+    public NextStep asChoice(String question, String label) {
+        String fullText = question + " " + label + ": " + text;
+        return new NextStep(kind, fullText, command, servers, remedy, new Choice(question, label, text));
     }
 }

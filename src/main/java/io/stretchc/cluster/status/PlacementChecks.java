@@ -47,8 +47,8 @@ final class PlacementChecks {
             if (originalReplicas > actual.replicas()) {
                 findings.addStreamProblem(
                         IV205, REPLICAS_MISSING, stream, List.of(), """
-                        A plan scaled the stream from %s to %s [replica|replicas]. `stretchc plan` scales it back once
-                        enough servers run.""", originalReplicas, actual.replicas());
+                        A plan scaled the stream down from %s to %s [replica|replicas]. When enough servers are up,
+                        `stretchc plan` scales it up again.""", originalReplicas, actual.replicas());
             }
             return;
         }
@@ -62,11 +62,26 @@ final class PlacementChecks {
         if (fallback.isPresent()) {
             String name = fallback.get().name().text();
             findings.addStreamProblem(IV205, ON_FALLBACK, stream, List.of(), """
-                    The stream is placed at %s, the fallback `%s` of its placement; its declared placement is
-                    %s.""", tags, name, wanted);
+                    The stream is on fallback placement `%s` (tags %s) instead of its declared placement (tags %s).""", name, tags, wanted);
         } else {
             addIfDifferent(differences, "placement", tags, wanted);
         }
+        differences.addAll(describeOtherDifferences(spec, actual));
+        if (!differences.isEmpty()) {
+            findings.addStreamProblem(IV205, CONFIG_DIFFERS, stream, List.of(), "%s", String.join(" ", differences));
+        }
+    }
+
+    /** Returns whether a stream is as declared, apart from the placement and replica count, which a failover changes. */
+    static boolean differsOnlyInPlacement(CheckContext context, StreamState stream) {
+        return context.declaredStreams()
+                .find(stream)
+                .filter(spec -> describeOtherDifferences(spec, stream.config()).isEmpty())
+                .isPresent();
+    }
+
+    private static List<String> describeOtherDifferences(StreamSpec spec, StreamConfig actual) {
+        var differences = new ArrayList<String>();
         StreamSpec.Config declaredConfig = spec.config();
         addIfDifferent(
                 differences,
@@ -78,9 +93,7 @@ final class PlacementChecks {
         }
         addIfDifferent(differences, "storage", lowerCase(actual.storage()), lowerCase(declaredConfig.storage()));
         addIfDifferent(differences, "retention", lowerCase(actual.retention()), lowerCase(declaredConfig.retention()));
-        if (!differences.isEmpty()) {
-            findings.addStreamProblem(IV205, CONFIG_DIFFERS, stream, List.of(), "%s", String.join(" ", differences));
-        }
+        return differences;
     }
 
     private static List<String> sorted(List<String> texts) {
@@ -93,7 +106,7 @@ final class PlacementChecks {
 
     private static void addIfDifferent(List<String> differences, String setting, List<?> actual, List<?> declared) {
         if (!actual.equals(declared)) {
-            differences.add(text("The value of %s is %s, but declared is %s.", setting, actual, declared));
+            differences.add(text("The %s setting is %s, but the topology declares %s.", setting, actual, declared));
         }
     }
 
@@ -110,7 +123,7 @@ final class PlacementChecks {
             findings.addConsequence(
                     IV207,
                     stream,
-                    "The stream is declared at %s, but these servers do not match: %s.",
+                    "The declared placement requires tags %s, which %s [does|do] not have.",
                     wanted,
                     misplaced);
         }
@@ -128,7 +141,7 @@ final class PlacementChecks {
                     WRONG_PLACEMENT,
                     stream,
                     misplaced,
-                    "The stream is placed at %s, but %s [does|do] not have these tags.",
+                    "The placement requires tags %s, which %s [does|do] not have.",
                     wanted,
                     misplaced);
         }
@@ -140,8 +153,7 @@ final class PlacementChecks {
                                 && context.membership().isDeclaredAs(s, m -> !Tag.matches(m.tags(), wanted)));
         if (!onTemporaryTags.isEmpty()) {
             findings.addStreamProblem(IV207, ON_TEMPORARY_TAGS, stream, onTemporaryTags, """
-                    %s [has|have] a replica, but the topology does not give [it|them] all of the tags
-                    %s.""", onTemporaryTags, wanted);
+                    %s [holds|hold] a replica only because of temporary tags. The placement requires %s.""", onTemporaryTags, wanted);
         }
     }
 
@@ -163,7 +175,13 @@ final class PlacementChecks {
         byTag.forEach((tag, members) -> {
             if (members.size() > 1) {
                 findings.addStreamProblem(
-                        IV206, TAG_SHARED, stream, members, "The tag `%s` is shared by %s.", tag, members);
+                        IV206,
+                        TAG_SHARED,
+                        stream,
+                        members,
+                        "The unique tag `%s` is shared by the replicas on %s.",
+                        tag,
+                        members);
             }
         });
     }
@@ -186,7 +204,7 @@ final class PlacementChecks {
                     LEADER_MISPLACED,
                     stream,
                     List.of(),
-                    "`%s` leads the stream, but its leader belongs in `%s`.",
+                    "The leader `%s` is not in the preferred site (`%s`).",
                     leader,
                     preferredSite.get());
         }
@@ -206,20 +224,20 @@ final class PlacementChecks {
         boolean undeclared = context.declaredStreams().find(stream).isEmpty();
         boolean matchesOtherSites = hasMatchingServerOutside(context, sites, tags);
         int replicas = stream.members().size();
-        String summary =
-                text("All %s replicas are in `%s`", replicas, sites.iterator().next());
+        String summary = text(
+                "All %s replicas are in site `%s`", replicas, sites.iterator().next());
         if (undeclared && OriginalPlacement.originalTags(stream.config().json()).isPresent()) {
             findings.addStreamProblem(
                     null,
                     ONE_SITE,
                     stream,
                     List.of(),
-                    "%s, where a plan moved them. `stretchc plan` brings the stream back.",
+                    "%s, where a plan moved them. `stretchc plan` moves them back.",
                     summary);
         } else if (matchesOtherSites || (undeclared && hasMatchingServerOutside(context, sites, List.of()))) {
             String cause = matchesOtherSites ? "although servers in other sites match its placement" : text("""
-                            the only site that matches its placement %s. The topology does not declare the stream, so a
-                            recovery or an evacuation may have left it there""", tags);
+                            the only site that matches its placement %s. The topology does not declare the stream,
+                            so a failover or a drain may have left it there""", tags);
             String command = context.declaredStreams()
                     .findSpreadingTags(replicas)
                     .filter(o -> undeclared)
@@ -227,8 +245,8 @@ final class PlacementChecks {
                             + DeclaredStreamIndex.toTagOptions(t) + "`")
                     .orElse("");
             findings.addStreamProblem(null, ONE_SITE, stream, List.of(), """
-                    %s, %s. If this site is lost, the stream is lost. To spread the replicas, use a placement that only
-                    some servers of each site match%s.""", summary, cause, command);
+                    %s, %s. Losing this site loses the stream. To spread the replicas, use a placement that matches
+                    only some servers in each site%s.""", summary, cause, command);
         }
     }
 

@@ -10,18 +10,19 @@ import java.util.List;
 
 /** Describes the anomalies of a {@link Census}, one sentence each. */
 public final class ReachabilityText {
-    static final String DUPLICATES = "More than one process answers under the name: ";
-    static final String PARTITIONED = "These servers accept connections but are not reachable through the cluster: ";
-    static final String UNDECLARED = "These servers answer, but the topology does not have them: ";
-    static final String MISSING = "These servers did not answer: ";
-    static final String CLAIMS = "More than one server claims to be the leader of the meta group: ";
+    static final String DUPLICATES = "More than one process uses the server name ";
+    static final String PARTITIONED = "Partitioned servers (running, but not reachable through the cluster): ";
+    static final String UNDECLARED = "Running servers that are not in the topology: ";
+    static final String MISSING = "Unreachable servers: ";
+    static final String CLAIMS = "More than one server claims to be the meta leader: ";
 
     private ReachabilityText() {}
 
     /** Describes servers that were only partially observed, with the usual cause. */
     public static String describePartiallyObserved(List<ServerName> servers) {
-        return Messages.quoteAll(servers) + (servers.size() == 1 ? " runs, but has" : " run, but have")
-                + " not told everything: most often, the link from here is slow or busy.";
+        return Messages.format(
+                "%s [is|are] up, but sent incomplete data. The usual cause is a slow or busy link from this host.",
+                servers);
     }
 
     static String describeUnsupportedVersion(ServerVersion unsupported) {

@@ -12,6 +12,7 @@ import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,10 +49,8 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
                         .map(ServerModel::name)
                         .filter(n -> backbone.server(n).isEmpty())
                         .toList();
-                String summary = hasOriginals
-                        ? Messages.format("In the site `%s`, declared servers were replaced by %s.", site.name(), names)
-                        : Messages.format("The site `%s` runs as %s.", site.name(), names);
-                notes.add(summary + " " + describeTopologyEdit(names));
+                notes.add(
+                        Messages.format("Site `%s` now runs %s. %s", site.name(), names, describeTopologyEdit(names)));
             }
         }
         return new ReplacementResolver(
@@ -59,12 +58,16 @@ public record ReplacementResolver(ResolvedTopology topology, List<String> notes)
     }
 
     private static String describeTopologyEdit(List<ServerName> running) {
-        String keys = running.stream()
-                .map(n -> "`{ name: " + n.text().replaceFirst("[.][^.]*$", "") + ", generation: " + generationNumber(n)
-                        + ", ... }`")
-                .collect(Collectors.joining(", "));
-        String subject = running.size() == 1 ? "the server" : "these servers";
-        return "Write this into the topology, and keep the other keys of " + subject + ": " + keys + ".";
+        var declaredByGeneration = new TreeMap<String, List<String>>();
+        for (ServerName name : running) {
+            declaredByGeneration
+                    .computeIfAbsent(generationNumber(name), unused -> new ArrayList<>())
+                    .add(name.text().replaceFirst("[.][^.]*$", ""));
+        }
+        return declaredByGeneration.entrySet().stream()
+                .map(entry -> "`generation: " + entry.getKey() + "` on "
+                        + entry.getValue().stream().map(Messages::quote).collect(Collectors.joining(", ")))
+                .collect(Collectors.joining(" and ", "In the topology, set ", "."));
     }
 
     /** Returns the servers of a site in which individual servers were replaced; empty if none was. */

@@ -39,7 +39,7 @@ final class ReplicaChecks {
             Replica fullest = ahead.get();
             List<ServerName> servers = List.of(leader.server(), fullest.server());
             String text = text("""
-                    `%s` leads the stream with %s, but `%s` has %s. This does not pass by itself: the leader never takes
+                    The leader `%s` has %s, but `%s` has %s. This does not resolve by itself: a leader never takes
                     messages from a follower.""", leader.server(), describeEnd(leader), fullest.server(), describeEnd(fullest));
             findings.addStreamProblem(IV209, LEADER_BEHIND, stream.account(), stream.name(), servers, text);
             return;
@@ -62,12 +62,12 @@ final class ReplicaChecks {
                     REPLICAS_DIFFER,
                     stream,
                     current,
-                    "The current replicas differ although none of them changes: %s.",
+                    "The replicas differ although the stream is idle: %s.",
                     description);
         } else {
             findings.addUnknown(IV209, CheckContext.subject(stream), """
-                    The replicas differ, which is normal while messages arrive; look again when none arrive:
-                    %s.""", description);
+                    The replicas differ (%s). This is normal while messages are being published; check again when
+                    the stream is idle.""", description);
         }
     }
 
@@ -84,9 +84,9 @@ final class ReplicaChecks {
     /** Describes a replica's messages. Omits the first sequence of an empty one, for which 2.9.25 reports 0 or 1. */
     private static String describeMessages(Replica replica) {
         return replica.messages() == 0
-                ? "no message, last sequence " + replica.lastSequence()
-                : Messages.formatCount(replica.messages(), "message") + ", " + replica.firstSequence() + " to "
-                        + replica.lastSequence();
+                ? "no messages, last sequence " + replica.lastSequence()
+                : Messages.formatCount(replica.messages(), "message") + ", sequences " + replica.firstSequence()
+                        + " to " + replica.lastSequence();
     }
 
     /**
@@ -97,7 +97,7 @@ final class ReplicaChecks {
         boolean hasOneMember = stream.members().size() == 1;
         String name = DisplayedArgument.quote(stream.name());
         String scaleUpRemedy = ", run `nats stream edit --replicas=3 " + name
-                + "`, and when the stream has them, `nats stream" + " cluster step-down " + name + "`.";
+                + "`, wait for the new replicas, then run `nats stream cluster step-down " + name + "`.";
         for (StreamState.Origin origin : stream.now().origins()) {
             String text = origin.describe();
             boolean originHasLeader = context.snapshot().disconnectedOrigins(stream).stream()
@@ -106,7 +106,7 @@ final class ReplicaChecks {
                 findings.addStreamProblem(
                         IV211, originHasLeader ? COPYING_STALLED : ORIGIN_UNREACHABLE, stream, List.of(), "%s", text);
             } else if (origin.isLagging()) {
-                String remedy = hasOneMember ? " If this number does not fall within 5 minutes" + scaleUpRemedy : "";
+                String remedy = hasOneMember ? " If the lag does not fall within 5 minutes" + scaleUpRemedy : "";
                 findings.addStreamProblem(IV211, LAGS_ORIGIN, stream, List.of(), "%s%s", text, remedy);
             }
         }
@@ -133,9 +133,9 @@ final class ReplicaChecks {
                 || (mirrorEnd > originEnd && context.isProvenIdle(origin))) {
             findings.addStreamProblem(
                     IV211, AHEAD_OF_ORIGIN, stream, List.of(), """
-                    The stream ends at %s, but `%s`, which it mirrors, ends at %s. So the origin lacks messages, and
-                    nothing is copied before it has passed %s. Keep this copy, and create a mirror under another name
-                    beside it.""", mirrorEnd, origin.name(), originEnd, mirrorEnd);
+                    The mirror is at sequence %s, but its origin `%s` is only at %s. The origin has lost messages,
+                    and nothing is mirrored until it passes sequence %s. Keep this mirror, and create a new one
+                    under another name.""", mirrorEnd, origin.name(), originEnd, mirrorEnd);
         }
     }
 
@@ -154,18 +154,19 @@ final class ReplicaChecks {
                     context.snapshot().stream(before.account(), before.name()).orElse(null);
             if (!context.membership().partiallyObserved(before.members()).isEmpty()) {
                 String subject = CheckContext.subject(before);
-                findings.addUnknown(IV302, subject, "%sit may have more messages.", context.uncertaintyPrefix());
+                findings.addUnknown(
+                        IV302, subject, "%sthe stream may have more messages.", context.uncertaintyPrefix());
                 if (current == null) {
-                    findings.addUnknown(IV301, subject, "%sit may still exist.", context.uncertaintyPrefix());
+                    findings.addUnknown(IV301, subject, "%sthe stream may still exist.", context.uncertaintyPrefix());
                 }
-                findings.addUnknown(IV303, subject, "%sits consumers were not compared.", context.uncertaintyPrefix());
+                findings.addUnknown(IV303, subject, "%sthe consumers were not compared.", context.uncertaintyPrefix());
             } else if (current == null) {
                 findings.addStreamProblem(
                         IV301,
                         MESSAGES_LOST,
                         before,
                         List.of(),
-                        "The stream existed before, and no server reports it now.");
+                        "The stream is in the earlier snapshot, but no server reports it now.");
             } else {
                 current.describeLossSince(before)
                         .ifPresent(t -> findings.addStreamProblem(IV302, MESSAGES_LOST, before, List.of(), "%s", t));

@@ -63,8 +63,7 @@ final class ServerChecks {
         membership.responding().forEach(s -> checkRenamed(membership, s, findings));
         findings.addProblemOfServers(IV106, SERVER_UNREACHABLE, membership.unreachable(), ReachabilityText.MISSING);
         List<ServerName> standbys = names(membership.runningStandbys());
-        findings.addProblemOfServers(
-                IV106, STANDBY_RUNNING, standbys, "These reserves (arbiters, stand-ins or replacements) are running: ");
+        findings.addProblemOfServers(IV106, STANDBY_RUNNING, standbys, "Standby servers are running: ");
         List<ServerName> selfDisabled = context.snapshot().metaMembersWithJetStreamDisabled();
         List<ServerName> disabled = ServerModel.names(context.declaredCluster().voters()).stream()
                 .filter(n -> membership.server(n).map(ServerState::jetstream).equals(Optional.of(JetStream.DISABLED)))
@@ -74,12 +73,14 @@ final class ServerChecks {
                 JETSTREAM_OFF,
                 disabled.stream().filter(selfDisabled::contains).toList(),
                 """
-                These servers switched their JetStream off themselves, as with a full disk, and their stores have their
-                data:""");
+                JetStream has shut down, usually because of a full disk. The data is still in the stores of""");
         List<ServerName> removed =
                 disabled.stream().filter(n -> !selfDisabled.contains(n)).toList();
         findings.addProblemOfServers(
-                IV106, JETSTREAM_OFF, removed, "JetStream is off, as after a removal from the meta group, on");
+                IV106,
+                JETSTREAM_OFF,
+                removed,
+                "JetStream is disabled, probably after a removal from the meta group, on");
         if (context.isPartiallyObserved()) {
             findings.addUnknown(
                     IV106, SERVERS, "%s", ReachabilityText.describePartiallyObserved(membership.partiallyObserved()));
@@ -96,9 +97,8 @@ final class ServerChecks {
         if (!former.isEmpty()) {
             findings.addClusterProblem(
                     IV106, SERVER_UNKNOWN, subject(server), List.of(server.name()), """
-                    Was `%s` renamed? It has the tags of %s, which [does|do] not answer. For the cluster, a server with
-                    another name is another server: start it under its old name, with its
-                    store.""", server.name(), former);
+                    `%s` may have been renamed: it has the tags of %s, which [is|are] unreachable. A server with a
+                    new name is a new peer. Restart it with its old name and its store.""", server.name(), former);
         }
     }
 
@@ -132,7 +132,7 @@ final class ServerChecks {
                     VERSIONS_DIFFER,
                     SERVERS,
                     names(others),
-                    "The topology declares nats-server %s, but these servers run others: %s.",
+                    "The topology declares nats-server %s, but these servers run another version: %s.",
                     declared,
                     versions);
         }
@@ -145,10 +145,10 @@ final class ServerChecks {
             List<String> extra = context.membership().extraTags(server);
             var parts = new ArrayList<String>();
             if (!missing.isEmpty()) {
-                parts.add("without the tags " + Messages.quoteAll(missing));
+                parts.add("lacks the declared tags " + Messages.quoteAll(missing));
             }
             if (!extra.isEmpty()) {
-                parts.add("with the tags " + Messages.quoteAll(extra) + ", which are not in the topology");
+                parts.add("has the undeclared tags " + Messages.quoteAll(extra));
             }
             if (!parts.isEmpty()) {
                 boolean isDrained = missing.isEmpty() && extra.equals(List.of(Tag.NO_STREAMS));
@@ -159,7 +159,7 @@ final class ServerChecks {
                         kind,
                         subject(server),
                         List.of(server.name()),
-                        "The server `%s` runs %s.",
+                        "Server `%s` %s.",
                         server.name(),
                         details);
             }
@@ -196,8 +196,8 @@ final class ServerChecks {
                 .map(s -> Messages.quote(s.name()) + " " + s.now().usage().percentUsed(storage) + " %")
                 .collect(Collectors.joining(", "));
         findings.addClusterProblem(IV401, kind, SERVERS, names(servers), """
-                These servers have used most of `max_%s_store`: %s. At the limit, a server stores nothing more, and
-                leads no stream with `storage: %s`.""", storage, details, storage);
+                Usage of `max_%s_store`: %s. At the limit, a server stores no more messages and cannot lead streams
+                with `storage: %s`.""", storage, details, storage);
     }
 
     /** Checks the storage limits of accounts, against which every replica of a stream counts. */
@@ -219,8 +219,8 @@ final class ServerChecks {
                     String subject = "account " + account.name();
                     findings.addClusterProblem(
                             IV401, ACCOUNT_LOW, subject, List.of(), """
-                            The streams of the account `%s` use %s bytes of its `max_%s` %s, and store nothing more at
-                            this limit.""", account.name(), used, storage, limit.count());
+                            Account `%s` uses %s of the %s bytes that `max_%s` allows. At the limit, its streams
+                            reject writes.""", account.name(), used, limit.count(), storage);
                 }
             }
         }
@@ -239,8 +239,8 @@ final class ServerChecks {
         if (!groups.isEmpty()) {
             findings.addClusterProblem(
                     null, MANY_GROUPS, SERVERS, groups.keySet(), """
-                    These servers have a part in %s replicated streams and consumers or more, which makes restarts and
-                    elections slow: %s. Add servers, or give what can be lost one replica.""", MANY_RAFT_GROUPS, groups.keySet());
+                    Restarts and elections are slow on servers with %s or more replicated streams and consumers: %s.
+                    Add servers, or use one replica for data that you can afford to lose.""", MANY_RAFT_GROUPS, groups.keySet());
         }
     }
 
@@ -256,8 +256,8 @@ final class ServerChecks {
                                 .orElse(0L));
         if (!slow.isEmpty()) {
             findings.addClusterProblem(null, LINKS_SLOW, SERVERS, slow, """
-                    Since the earlier snapshot, these servers closed routes or gateways that were too slow for them: %s.
-                    Each time, messages were lost on the way. Look at the links between the sites.""", slow);
+                    Since the earlier snapshot, %s closed routes or gateways as slow consumers, which drops messages
+                    in transit. Check the network between the sites.""", slow);
         }
         List<ServerName> restarted = context.membership().respondingNames(s -> hasRestarted(s, baseline));
         if (!restarted.isEmpty()) {
@@ -265,8 +265,7 @@ final class ServerChecks {
                     .filter(s -> hasNewLeader(context, s))
                     .count();
             findings.addClusterProblem(null, RESTARTED, SERVERS, restarted, """
-                    Started again since the earlier snapshot: %s; %s [stream|streams] changed the
-                    leader.""", restarted, leaderChanges);
+                    Since the earlier snapshot, %s restarted, and %s [stream|streams] elected a new leader.""", restarted, leaderChanges);
         }
     }
 
@@ -292,7 +291,7 @@ final class ServerChecks {
             }
         }
         if (!unknown.isEmpty()) {
-            findings.addUnknown(IV108, SERVERS, "%s [has|have] not told [its|their] settings.", unknown);
+            findings.addUnknown(IV108, SERVERS, "%s did not report [its|their] settings.", unknown);
         }
     }
 

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record SplitBrain(
         @JsonProperty("sides") List<Side> sides,
         @JsonProperty("streams") List<String> streams) {
-    private static final int MAX_NAMED_STREAMS = 3;
-
     /**
      * The servers of one partition.
      *
@@ -27,10 +25,10 @@ public record SplitBrain(
             @JsonProperty("servers") List<Server> servers,
             @JsonProperty("meta_leader") @Nullable ServerName metaLeader,
             @JsonProperty("lost") boolean lost) {
-        private String names() {
+        private List<String> names() {
             return servers.stream()
-                    .map(s -> Messages.quote(s.name()) + (s.standIn() ? " (stand-in)" : ""))
-                    .collect(Collectors.joining(", "));
+                    .map(s -> s.name().text() + (s.standIn() ? " (stand-in)" : ""))
+                    .toList();
         }
     }
 
@@ -52,20 +50,25 @@ public record SplitBrain(
         }
     }
 
-    /** Returns the impact and its cause, without a final full stop. */
-    public String summary() {
-        String impact = streams.isEmpty()
-                ? "acknowledged messages can be lost"
-                : Messages.format(
-                        "%s [stream accepts|streams accept] writes on both sides (%s)",
-                        streams.size(), formatStreams());
-        List<Side> lost = lostSides();
-        if (lost.isEmpty()) {
-            String all = sides.stream().map(Side::names).collect(Collectors.joining(" | "));
-            return impact + "; the cluster runs as separate sides: " + all;
+    /** Returns the impact, as a sentence. */
+    String impact() {
+        if (streams.isEmpty()) {
+            return "Acknowledged messages can be lost when the sides reconnect.";
         }
-        String names = lost.stream().map(Side::names).collect(Collectors.joining(", "));
-        return impact + "; servers that were declared lost are running behind a partition: " + names;
+        return Messages.format("""
+                Data is at risk: %s [stream accepts|streams accept] writes on both sides (%s).""", streams.size(), DisplayedNames.list(streams));
+    }
+
+    /** Returns the cause, without a final full stop. */
+    String cause() {
+        List<String> lost =
+                lostSides().stream().flatMap(side -> side.names().stream()).toList();
+        return lost.isEmpty()
+                ? "the cluster runs as separate sides: "
+                        + sides.stream()
+                                .map(side -> DisplayedNames.list(side.names()))
+                                .collect(Collectors.joining(" | "))
+                : "servers that were declared lost are running behind a partition: " + DisplayedNames.list(lost);
     }
 
     /** Returns what the operator must do before the network is repaired. */
@@ -79,23 +82,17 @@ public record SplitBrain(
                                 .map(Server::location)
                                 .collect(Collectors.joining(", "));
         return Messages.format("""
-                Do not repair the link yet: when the sides reconnect, one of them deletes messages that it
-                acknowledged. %s. Keep them stopped and copy their stores; `stretchc salvage` reads the messages from
-                such a copy. Only then repair the link.""", instruction);
+                Do not repair the network yet: when the sides reconnect, one of them deletes messages that it
+                acknowledged. %s. Keep them stopped and back up their stores; `stretchc salvage` recovers messages
+                from a store backup. Only then repair the network.""", instruction);
     }
 
     /** Returns the message with which a command refuses to act on this cluster. */
     public String refusal() {
-        return "Split-brain: " + summary() + ". " + advice();
+        return "split-brain: " + cause() + "\n\n" + impact() + " " + advice();
     }
 
     private List<Side> lostSides() {
         return sides.stream().filter(Side::lost).toList();
-    }
-
-    private String formatStreams() {
-        String first =
-                Messages.quoteAll(streams.stream().limit(MAX_NAMED_STREAMS).toList());
-        return streams.size() > MAX_NAMED_STREAMS ? first + ", ..." : first;
     }
 }

@@ -7,8 +7,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The intermediate results from which the state, the headline and the next steps are derived.
+ * The intermediate results from which the state, the overview and the next steps are derived.
  *
+ * @param streams the streams with a problem that is not intended
  * @param duplicateProcesses for each name that several processes use, a description of the process that started last
  */
 record StatusInputs(
@@ -17,6 +18,8 @@ record StatusInputs(
         List<SiteStatus> sites,
         List<ServerStatus> servers,
         List<Problem> problems,
+        IntendedState intended,
+        List<StreamStatus> streams,
         List<String> duplicateProcesses,
         @Nullable SplitBrain splitBrain) {
     Census census() {
@@ -35,20 +38,26 @@ record StatusInputs(
         return context.declaredCluster().servers().size();
     }
 
-    /** Counts the streams that have a degrading or a transient problem. */
-    long countUnhealthyStreams() {
-        return countStreamsWith(t -> !t.kind().isNonDegrading() && !t.kind().isInconclusive());
+    /** Counts the streams whose worst condition is the given one. */
+    long countStreams(StreamStatus.Condition condition) {
+        return streams.stream()
+                .filter(stream -> stream.condition() == condition)
+                .count();
     }
 
-    long countCatchingUp() {
-        return countStreamsWith(t -> t.kind().isTransient());
+    long countStreams(StreamStatus.Writable writable) {
+        return streams.stream().filter(stream -> stream.writable() == writable).count();
+    }
+
+    /** Returns whether a replica or a peer of the meta group is catching up. */
+    boolean isCatchingUp() {
+        return countStreamsWith(t -> t.kind().isTransient()) > 0
+                || !meta.lagging().isEmpty();
     }
 
     /** Returns whether every problem is transient, harmless or inconclusive. */
     boolean hasNoDegradingProblem() {
-        return problems.stream()
-                .map(Problem::kind)
-                .allMatch(r -> r.isTransient() || r.isNonDegrading() || r.isInconclusive());
+        return problems.stream().noneMatch(problem -> problem.kind().isDegrading());
     }
 
     boolean hasProblem(ProblemKind kind) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the {@link ClusterStatus} of a topology's main cluster from the problems that {@link HealthChecks} finds. */
 public final class StatusReader {
-    /** Problems that the headline and the tables already show, and that are not repeated as warnings. */
+    /** Problems that the overview already shows, and that are not repeated as warnings. */
     private static final Set<ProblemKind> SHOWN_ELSEWHERE = EnumSet.of(
             ProblemKind.META_LEADERLESS,
             ProblemKind.SERVER_UNREACHABLE,
@@ -46,7 +46,7 @@ public final class StatusReader {
             @Nullable ClusterSnapshot baseline,
             String commandSuffix,
             List<NextStep> recommended) {
-        return read(topology, Survey.of(topology, snapshot), baseline, commandSuffix, recommended);
+        return read(topology, Survey.of(topology, snapshot), baseline, commandSuffix, Guidance.of(recommended));
     }
 
     /** Builds the status of a cluster that may be partitioned. In a split-brain, the only next step is to end it. */
@@ -55,49 +55,94 @@ public final class StatusReader {
             Survey survey,
             @Nullable ClusterSnapshot baseline,
             String commandSuffix,
-            List<NextStep> recommended) {
-        SplitBrain split = survey.splitBrain().orElse(null);
-        var context = new CheckContext(topology, survey.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
-        List<Problem> problems = HealthChecks.findProblems(context);
-        MetaStatus meta = MetaStatus.of(context, problems);
-        List<SiteStatus> sites = topology.source().sites().stream()
-                .map(s -> siteStatus(context, s))
-                .toList();
-        List<ServerStatus> servers = serverStatuses(context);
-        var inputs = new StatusInputs(context, meta, sites, servers, problems, describeDuplicates(context), split);
-        var headline = new Headline(inputs);
+            Guidance guidance) {
+        StatusInputs inputs = collectInputs(topology, survey, baseline, guidance);
+        CheckContext context = inputs.context();
+        var assessment = new HealthAssessment(inputs);
+        ClusterState state = assessment.state();
+        Overview overview = overviewOf(inputs, assessment.health(), guidance);
         long undeclared = context.snapshot().streams().stream()
                 .filter(s -> context.declaredStreams().find(s).isEmpty())
                 .count();
-        var next = new ArrayList<NextStep>();
-        survey.describeUnqueried().ifPresent(caveat -> next.add(NextStep.manual(caveat)));
-        if (split == null) {
-            next.addAll(recommended);
-            new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
-        } else {
-            next.add(NextStep.run(
-                    NextStep.Kind.CHECK_AGAIN,
-                    split.advice() + " To check that they have stopped:",
-                    "stretchc status " + commandSuffix));
-        }
-        if (next.isEmpty()) {
-            next.add(NextStep.run(
-                    NextStep.Kind.VERIFY, "Check the invariants one by one:", "stretchc verify " + commandSuffix));
-        }
         return new ClusterStatus(
                 context.declaredCluster().name(),
-                headline.state(),
-                headline.sentence(),
-                meta,
-                sites,
-                servers,
+                state,
+                inputs.splitBrain() == null ? state.title() + ": " + overview.cause() : overview.cause(),
+                inputs.meta(),
+                inputs.sites(),
+                inputs.servers(),
                 inputs.streamCount(),
                 (int) undeclared,
-                problems.stream().filter(t -> !t.kind().isClusterScoped()).toList(),
-                problems.stream().filter(t -> t.kind().isClusterScoped()).toList(),
-                collectWarnings(context, problems),
-                next,
-                split);
+                inputs.problems().stream()
+                        .filter(t -> !t.kind().isClusterScoped())
+                        .toList(),
+                inputs.problems().stream()
+                        .filter(t -> t.kind().isClusterScoped())
+                        .toList(),
+                collectWarnings(inputs),
+                collectNextSteps(inputs, survey, commandSuffix, guidance),
+                inputs.splitBrain(),
+                overview);
+    }
+
+    private static StatusInputs collectInputs(
+            ResolvedTopology topology, Survey survey, @Nullable ClusterSnapshot baseline, Guidance guidance) {
+        var context = new CheckContext(topology, survey.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
+        List<Problem> problems = HealthChecks.findProblems(context);
+        List<ServerStatus> servers = serverStatuses(context);
+        IntendedState intended = IntendedState.of(context, servers, guidance.removedServers());
+        List<Problem> unintended =
+                problems.stream().filter(problem -> !intended.explains(problem)).toList();
+        return new StatusInputs(
+                context,
+                MetaStatus.of(context, problems),
+                topology.source().sites().stream()
+                        .map(s -> siteStatus(context, s))
+                        .toList(),
+                servers,
+                problems,
+                intended,
+                new StreamStatusReader(context).read(unintended),
+                describeDuplicates(context),
+                survey.splitBrain().orElse(null));
+    }
+
+    private static Overview overviewOf(StatusInputs inputs, Health health, Guidance guidance) {
+        boolean onlyNeedsEdit =
+                health == Health.HEALTHY && !guidance.topologyEdits().isEmpty();
+        return new Overview(
+                health,
+                CauseText.of(inputs) + (onlyNeedsEdit ? "; the topology file needs an update" : ""),
+                new ImpactText(inputs).describe(),
+                inputs.sites().stream()
+                        .map(site -> SiteOverview.of(site.name(), inputs))
+                        .toList(),
+                inputs.streams(),
+                inputs.intended().describe(inputs.problems()));
+    }
+
+    private static List<NextStep> collectNextSteps(
+            StatusInputs inputs, Survey survey, String commandSuffix, Guidance guidance) {
+        var next = new ArrayList<NextStep>();
+        survey.describeUnqueried().ifPresent(caveat -> next.add(NextStep.manual(caveat)));
+        SplitBrain split = inputs.splitBrain();
+        if (split != null) {
+            next.add(NextStep.run(
+                    NextStep.Kind.CHECK_AGAIN,
+                    split.advice() + " To confirm that they have stopped, run:",
+                    "stretchc status " + commandSuffix));
+            return next;
+        }
+        next.addAll(guidance.steps());
+        new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
+        guidance.topologyEdits().forEach(edit -> next.add(NextStep.manual(edit)));
+        if (next.isEmpty()) {
+            next.add(NextStep.run(
+                    NextStep.Kind.VERIFY,
+                    "No action is needed. To list every check, run:",
+                    "stretchc verify " + commandSuffix));
+        }
+        return next;
     }
 
     /** Describes the newest process of each duplicated name. Its host is known if tags show which is the stand-in. */
@@ -114,10 +159,10 @@ public final class StatusReader {
                 boolean isHostKnown = declaration.isPresent()
                         && !declaration.equals(context.membership().declarationOf(processes.get(0)));
                 String host = isHostKnown
-                        ? " on the host " + Messages.quote(declaration.get().host())
+                        ? " on host " + Messages.quote(declaration.get().host())
                         : "";
                 String started = String.valueOf(newest.now().started()).replaceFirst("[.][0-9]+", "");
-                descriptions.add(Messages.quote(name) + host + ", which has run since " + started);
+                descriptions.add(Messages.quote(name) + host + " (started " + started + ")");
             }
         }
         return descriptions;
@@ -196,13 +241,16 @@ public final class StatusReader {
                 observed);
     }
 
-    private static List<String> collectWarnings(CheckContext context, List<Problem> problems) {
-        Stream<String> clusterProblems = problems.stream()
+    private static List<String> collectWarnings(StatusInputs inputs) {
+        CheckContext context = inputs.context();
+        Stream<String> clusterProblems = inputs.problems().stream()
+                .filter(problem -> !inputs.intended().explains(problem))
                 .filter(t -> t.kind().isClusterScoped() && !SHOWN_ELSEWHERE.contains(t.kind()))
                 .map(Problem::text);
         Stream<String> gaps = context.snapshot().gaps().stream()
                 .filter(g -> !isShownInTables(context, g))
-                .map(g -> "Not seen: " + Messages.sanitize(g.subject()) + ": " + Messages.sanitizeSentence(g.reason()));
+                .map(g -> "Incomplete data for " + Messages.sanitize(g.subject()) + ": "
+                        + Messages.sanitizeSentence(g.reason()));
         return Stream.concat(clusterProblems, gaps).toList();
     }
 

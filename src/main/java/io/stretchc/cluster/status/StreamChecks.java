@@ -71,12 +71,12 @@ final class StreamChecks {
                         account,
                         name,
                         context.membership().partiallyObserved(),
-                        context.uncertaintyPrefix() + "it may exist.");
+                        context.uncertaintyPrefix() + "the stream may exist.");
             } else if (unreachable > 0) {
                 findings.addStreamProblem(
                         IV201, NO_REACHABLE_REPLICA, account, name, List.of(), text("""
-                        The stream is declared, but no server that answers has a copy; %s [server does|servers do] not
-                        answer.""", unreachable));
+                        The stream is declared, but no reachable server has a replica. %s [server is|servers are]
+                        unreachable.""", unreachable));
             } else {
                 findings.addStreamProblem(
                         IV201, STREAM_MISSING, account, name, List.of(), "The stream is declared, but does not exist.");
@@ -110,12 +110,11 @@ final class StreamChecks {
             List<ServerName> unobserved = context.membership().partiallyObserved(members);
             findings.addStreamProblem(
                     IV201, PARTIALLY_OBSERVED, stream.account(), stream.name(), unobserved, text("""
-                    %s can have a copy and lead the stream, but [has not told its|have not told their]
-                    streams.""", unobserved));
+                    The leader may be on %s, which did not report [its|their] streams.""", unobserved));
         } else if (offlineReason == null && mayBelongToConnectedCluster) {
             findings.addStreamProblem(IV201, PARTIALLY_OBSERVED, stream, members, """
-                    The topology does not declare the stream, and no server of this cluster has a copy: it may belong to
-                    a connected cluster that does not answer.""");
+                    The stream is undeclared and has no replica in this cluster. It may belong to a connected
+                    cluster that is unreachable.""");
         } else if (offlineReason != null) {
             findings.addStreamProblem(
                     IV212,
@@ -123,44 +122,35 @@ final class StreamChecks {
                     stream,
                     List.of(),
                     """
-                    Servers have the stream but do not serve it: `%s`. Its copies are in their
-                    stores.%s""",
+                    The servers refuse to load the stream: `%s`. Its data is still in their stores.%s""",
                     offlineReason,
                     describeOldestServers(context.membership()));
         } else if (!jetStreamOff.isEmpty()) {
             String where = jetStreamOff.size() == 1
                             && context.membership().unreachable().isEmpty()
-                    ? "its copy is"
-                    : "a copy can be";
+                    ? "Its only replica is"
+                    : "Its replicas may be";
             findings.addStreamProblem(
                     IV201,
                     REPLICAS_INACCESSIBLE,
                     stream.account(),
                     stream.name(),
                     jetStreamOff,
-                    text(
-                            "No other server has a copy: %s on %s, [whose|each of whose] JetStream is off.",
-                            where, jetStreamOff));
+                    text("%s on %s, where JetStream is disabled.", where, jetStreamOff));
         } else if (!partitioned.isEmpty()) {
             findings.addStreamProblem(
                     IV201, REPLICAS_INACCESSIBLE, stream.account(), stream.name(), partitioned, text("""
-                    %s [runs, but is|run, but are] cut off from this side: [it|they] can have a copy, and serve clients
-                    there.""", partitioned));
+                    %s [is|are] partitioned. The stream may have replicas there, and serve clients on that side.""", partitioned));
         } else if (members.isEmpty()) {
             findings.addStreamProblem(
                     IV201,
                     NO_REACHABLE_REPLICA,
                     stream,
                     members,
-                    "The meta group knows the stream, but no server that answers has a copy.");
+                    "The meta leader lists the stream, but no reachable server has a replica.");
         } else {
             findings.addStreamProblem(
-                    IV204,
-                    NO_REACHABLE_REPLICA,
-                    stream,
-                    members,
-                    "The meta group knows the stream, but none of its members answers: %s.",
-                    members);
+                    IV204, NO_REACHABLE_REPLICA, stream, members, "All replicas are unreachable: %s.", members);
         }
     }
 
@@ -191,7 +181,7 @@ final class StreamChecks {
                     NOT_LISTED,
                     stream,
                     stream.members(),
-                    "Copies exist, but the meta leader does not list the stream.");
+                    "Replicas exist, but the meta leader does not list the stream.");
         }
     }
 
@@ -204,46 +194,44 @@ final class StreamChecks {
                 stream.members().stream().filter(context.membership()::isAlive).toList();
         int members = stream.members().size();
         String cause = explainMissingLeader(context, stream);
-        String verb = alive.size() == 1 ? "answers" : "answer";
+
         String replicas = stream.now().replicas().stream()
-                .map(c -> Messages.quote(c.server()) + " with " + Messages.formatCount(c.messages(), "message"))
+                .map(c -> Messages.quote(c.server()) + " has " + Messages.formatCount(c.messages(), "message"))
                 .reduce((one, other) -> one + ", " + other)
-                .orElse("no copies");
+                .orElse("no data");
         findings.addStreamProblem(
                 IV204,
                 NO_LEADER,
                 stream,
                 alive,
-                "%s of %s replicas %s (%s), %s",
+                "No leader: %s/%s replicas are up (%s). %s",
                 alive.size(),
                 members,
-                verb,
                 replicas,
                 cause);
-        findings.addUnknown(IV209, CheckContext.subject(stream), "The stream has no leader that could tell.");
+        findings.addUnknown(IV209, CheckContext.subject(stream), "Cannot be checked without a stream leader.");
         List<Member> unreachable = stream.members().stream()
                 .filter(context.membership()::isDownOrJetStreamDisabled)
                 .toList();
         if (!unreachable.isEmpty()) {
-            findings.addConsequence(IV203, stream, "%s [does|do] not answer.", unreachable);
+            findings.addConsequence(IV203, stream, "%s [is|are] unreachable.", unreachable);
         }
     }
 
     private static String explainMissingLeader(CheckContext context, StreamState stream) {
         if (!context.membership().hasQuorum(stream)) {
             List<ServerName> partitioned = possibleHolders(context.census().partitioned(), stream.members());
-            String needed = Quorum.of(stream.members().size()) + " are needed.";
+            String needed = "The quorum is " + Quorum.of(stream.members().size()) + ".";
             return partitioned.isEmpty()
                     ? needed
-                    : needed + " " + text("%s [is|are] cut off, and can serve it there.", partitioned);
+                    : needed + " "
+                            + text("%s [is|are] partitioned, and may serve the stream on that side.", partitioned);
         }
         List<Member> full = withFullStorage(context, stream, stream.members());
         if (full.isEmpty()) {
-            return "which is enough; an election takes up to 20 s.";
+            return "That is a quorum; an election takes up to 20 s.";
         }
-        return text(
-                "which is enough, but the storage of %s is full, and a server with full storage leads no stream.",
-                full);
+        return text("That is a quorum, but storage is full on %s, and a server with full storage cannot lead.", full);
     }
 
     private static List<Member> withFullStorage(CheckContext context, StreamState stream, List<Member> members) {
@@ -265,9 +253,9 @@ final class StreamChecks {
             String cause = "";
             if (context.membership().countSpareServers(stream) < wanted - actual) {
                 kind = TOO_FEW_SERVERS;
-                cause = " Too few other servers with its tags answer.";
+                cause = " Too few reachable servers match its placement.";
             } else if (stream.now().pendingChange() != null) {
-                cause = " Its leader says: " + Messages.quote(stream.now().pendingChange()) + ".";
+                cause = " Its leader reports: " + Messages.quote(stream.now().pendingChange()) + ".";
             }
             findings.addStreamProblem(
                     IV202,
@@ -285,7 +273,7 @@ final class StreamChecks {
                     stream.now().leader() == null ? NO_LEADER : CATCHING_UP,
                     stream,
                     members,
-                    "The stream is being moved: it has %s members for %s [replica|replicas].",
+                    "The stream is being moved: it has %s peers for %s [replica|replicas].",
                     actual,
                     wanted);
         }
@@ -296,7 +284,7 @@ final class StreamChecks {
                 .filter(context.membership()::isRemovedOrUndeclared)
                 .toList();
         if (!stale.isEmpty()) {
-            findings.addStreamProblem(IV105, STALE_PEER, stream, stale, "The stream counts former members: %s.", stale);
+            findings.addStreamProblem(IV105, STALE_PEER, stream, stale, "The stream has stale peers: %s.", stale);
         }
     }
 
@@ -314,17 +302,16 @@ final class StreamChecks {
             boolean isJetStreamOff = unreachable.stream()
                     .allMatch(m -> context.membership().server(m).isPresent());
             String cause = isJetStreamOff
-                    ? text("%s [has its|have their] JetStream off", unreachable)
-                    : text("%s [does|do] not answer", unreachable);
-            String tolerance = remaining < Quorum.of(total)
-                    ? "too few to accept anything: " + Quorum.of(total) + " are needed."
-                    : (remaining - Quorum.of(total)) + " more may fail.";
+                    ? text("JetStream is disabled on %s", unreachable)
+                    : text("%s [is|are] unreachable", unreachable);
+            String tolerance =
+                    remaining < Quorum.of(total) ? "no quorum" : "fault tolerance " + (remaining - Quorum.of(total));
             findings.addStreamProblem(
                     IV203,
                     REPLICA_UNREACHABLE,
                     stream,
                     unreachable,
-                    "%s; %s of %s replicas are left, %s",
+                    "%s: %s/%s replicas are up, %s.",
                     cause,
                     remaining,
                     total,
@@ -334,8 +321,8 @@ final class StreamChecks {
                     && unreachable.stream()
                             .allMatch(m -> m.now().sinceLastContact().isZero())) {
                 findings.addStreamProblem(IV203, ONLY_EMPTY_REPLICAS_REACHABLE, stream, unreachable, """
-                        The copies that answer never held a message. If the stream had any, only %s can have them:
-                        servers that come back empty elect a leader and begin anew.""", unreachable);
+                        The reachable replicas never held a message. If the stream had messages, only %s can have
+                        them: servers that restart empty elect a leader and reset the stream.""", unreachable);
             }
         }
     }
@@ -360,12 +347,12 @@ final class StreamChecks {
                     REPLICA_STORAGE_FULL,
                     stream,
                     full,
-                    "%s The storage of JetStream is at its limit there, so nothing more is stored.",
+                    "%s JetStream storage is full there, so the replica cannot catch up.",
                     describeLag(full));
         } else if (!stuck.isEmpty()) {
             findings.addStreamProblem(IV203, REPLICA_STUCK, stream, stuck, """
-                    %s It was behind in the earlier snapshot, too, and has received nothing since. Look at the log and
-                    the disk of the server, and restart it with its store.""", describeLag(stuck));
+                    %s The replica has made no progress since the earlier snapshot. Check the server's log and disk,
+                    then restart it with its store.""", describeLag(stuck));
         } else if (!lagging.isEmpty()) {
             findings.addStreamProblem(IV203, CATCHING_UP, stream, lagging, "%s", describeLag(lagging));
         }
@@ -382,7 +369,9 @@ final class StreamChecks {
     private static String describeLag(List<Member> members) {
         return members.stream()
                 .map(m -> Messages.quote(m.label())
-                        + (m.now().lag() > 0 ? " is " + m.now().lag() + " behind" : " is not current"))
+                        + (m.now().lag() > 0
+                                ? " is " + Messages.formatCount(m.now().lag(), "Raft entry") + " behind"
+                                : " is not current"))
                 .collect(Collectors.joining(", ", "", "."));
     }
 
@@ -391,7 +380,7 @@ final class StreamChecks {
         ParsedStreamConfig config = stream.config().parsed();
         if (config.maxConsumers() >= MIN_CHECKED_CONSUMER_LIMIT) {
             String refusesConsumers =
-                    ", and refuses further consumers. Raise the limit, or delete consumers that nobody uses.";
+                    "At the limit, it rejects new consumers. Raise the limit, or delete unused consumers.";
             checkLimit(
                     stream,
                     "max_consumers",
@@ -403,7 +392,7 @@ final class StreamChecks {
         StreamState.Replica replica = stream.replicaOn(stream.now().leader()).orElse(null);
         if (replica != null && config.discardsNew()) {
             String refusesMessages =
-                    ", and refuses messages at this limit (`discard: new`). Raise the limit, or remove messages.";
+                    "At the limit, it rejects writes (`discard: new`). Raise the limit, or purge messages.";
             checkLimit(stream, "max_msgs", replica.messages(), config.maxMessages(), refusesMessages, findings);
             checkLimit(stream, "max_bytes", replica.bytes(), config.maxBytes(), refusesMessages, findings);
         }
@@ -417,10 +406,10 @@ final class StreamChecks {
                     LIMIT_NEAR,
                     stream,
                     List.of(),
-                    "The stream has used %s of `%s` %s%s",
+                    "The stream is at %s of %s (`%s`). %s",
                     used,
-                    setting,
                     limit,
+                    setting,
                     impact);
         }
     }
@@ -432,7 +421,7 @@ final class StreamChecks {
     static void checkApiLevels(CheckContext context, StreamState stream, FindingCollector findings) {
         checkApiLevel(context, stream, "The stream", stream.config().json(), stream.members(), findings);
         for (ConsumerState c : stream.consumers()) {
-            checkApiLevel(context, stream, "The consumer " + Messages.quote(c.name()), c.json(), c.members(), findings);
+            checkApiLevel(context, stream, "Consumer " + Messages.quote(c.name()), c.json(), c.members(), findings);
         }
     }
 
@@ -452,8 +441,8 @@ final class StreamChecks {
                     .orElse("a later nats-server");
             findings.addStreamProblem(
                     IV212, VERSION_TOO_OLD, stream, outdated, """
-                    %s needs %s (API level %s), which %s [does|do] not run: the copy there is kept, but not
-                    served.""", subject, requiredVersion, level, outdated);
+                    %s needs %s (API level %s), which %s [does|do] not run: the replica there keeps its data, but is
+                    offline.""", subject, requiredVersion, level, outdated);
         }
     }
 }

@@ -61,9 +61,9 @@ public record Survey(ResolvedTopology topology, List<Partition> partitions, List
         }
         List<ServerName> names = unqueried.stream().map(Unqueried::name).toList();
         return Optional.of(Messages.format("""
-                Split-brain cannot be ruled out: %s [runs|run] outside the cluster and could not be queried. %s If a
-                failover declared any of these servers lost, stop it and copy its store before you repair the
-                link.""", names, unqueried.get(0).reason()));
+                Split-brain cannot be ruled out: %s [is|are] running outside the cluster and could not be queried.
+                %s If any of these servers was declared lost, stop it and back up its store before you repair the
+                network.""", names, unqueried.get(0).reason()));
     }
 
     private PartitionComparison comparison() {

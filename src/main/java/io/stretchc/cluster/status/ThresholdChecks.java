@@ -45,23 +45,23 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
         long peerLag =
                 stream.members().stream().mapToLong(m -> m.now().lag()).max().orElse(0);
         check("msgs-critical", leader.messages(), "messages", threshold -> leader.messages() <= threshold);
-        check("min-sources", origins.size(), "origins", threshold -> origins.size() < threshold);
-        check("max-sources", origins.size(), "origins", threshold -> origins.size() > threshold);
-        check("lag-critical", originLag, "messages that are not copied", threshold -> originLag >= threshold);
+        check("min-sources", origins.size(), "sources", threshold -> origins.size() < threshold);
+        check("max-sources", origins.size(), "sources", threshold -> origins.size() > threshold);
+        check("lag-critical", originLag, "messages of mirror or source lag", threshold -> originLag >= threshold);
         check("peer-expect", peers, "replicas", threshold -> peers != threshold);
-        check("peer-lag-critical", peerLag, "entries that a replica lacks", threshold -> peerLag > threshold);
+        check("peer-lag-critical", peerLag, "Raft entries of replica lag", threshold -> peerLag > threshold);
     }
 
     private void checkConsumer(String name, ConsumerState.Now position) {
-        String ofConsumer = " of the consumer " + Messages.quote(name);
+        String ofConsumer = " in consumer " + Messages.quote(name);
         long unacknowledged = position.ackPending();
         long pending = position.pending();
         check(
                 "outstanding-ack-critical",
                 unacknowledged,
-                "open messages" + ofConsumer,
+                "outstanding acks" + ofConsumer,
                 threshold -> unacknowledged >= threshold);
-        check("unprocessed-critical", pending, "unread messages" + ofConsumer, threshold -> pending >= threshold);
+        check("unprocessed-critical", pending, "unprocessed messages" + ofConsumer, threshold -> pending >= threshold);
     }
 
     private void check(String key, long value, String unit, LongPredicate violates) {
@@ -72,7 +72,7 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
                     BEYOND_THRESHOLD,
                     stream,
                     List.of(),
-                    "There are %s %s, and `%s` is %s.",
+                    "The stream has %s %s; the threshold `%s` is %s.",
                     value,
                     unit,
                     PREFIX + key,

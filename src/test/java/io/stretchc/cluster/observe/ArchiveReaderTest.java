@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ final class ArchiveReaderTest {
     }
 
     @Test
-    void invalidArchiveIsRejectedWithOneSentence() throws IOException {
+    void invalidArchiveIsRejectedWithItsName() throws IOException {
         byte[] bytes = Files.readAllBytes(GATHERED);
         Path cut = Files.write(directory.resolve("cut.zip"), Arrays.copyOf(bytes, bytes.length / 2));
         Path text = Files.writeString(directory.resolve("text.zip"), "no zip");
@@ -70,7 +71,7 @@ final class ArchiveReaderTest {
                     .as(file.toString())
                     .isInstanceOf(StretchcException.class)
                     .message()
-                    .matches("(The|There)[^\\n]*\\.");
+                    .contains(Messages.quote(file));
         }
     }
 

@@ -195,7 +195,7 @@ final class HealthChecksTest {
                         new StreamState.Origin("c", 20, Duration.ofSeconds(1), null)))));
 
         assertThat(invariants(findings, Verdict.BROKEN)).containsExactly(Invariant.IV211, Invariant.IV211);
-        assertViolated(findings, Invariant.IV211, FOO, "`b`", "2000");
+        assertViolated(findings, Invariant.IV211, FOO, "2000", "`b`");
         assertThat(findings).anySatisfy(f -> assertThat(f.evidence()).contains("`a`", "40", "no such stream"));
     }
 
@@ -450,7 +450,7 @@ final class HealthChecksTest {
     void declaredServerRemovedFromTheMetaGroupIsAStaleStreamMember() {
         World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
 
-        assertViolated(evaluate(world), Invariant.IV102, FindingCollector.META_GROUP, "`us_1`", "stretchc plan");
+        assertViolated(evaluate(world), Invariant.IV102, FindingCollector.META_GROUP, "`us_1`");
         assertViolated(evaluate(world), Invariant.IV105, FOO, "`us_1`");
     }
 
@@ -525,7 +525,7 @@ final class HealthChecksTest {
         assertThat(subjects(findings, Verdict.BROKEN))
                 .containsExactly("IV301 stream APP/bar", "IV302 " + FOO, "IV303 consumer APP/foo/dur");
         findings.stream().filter(f -> f.invariant() == Invariant.IV301).forEach(f -> wording.expect(f.evidence()));
-        assertViolated(findings, Invariant.IV302, FOO, "2", "5");
+        assertViolated(findings, Invariant.IV302, FOO, "5", "2");
         assertViolated(findings, Invariant.IV303, "consumer APP/foo/dur", "1", "3");
     }
 

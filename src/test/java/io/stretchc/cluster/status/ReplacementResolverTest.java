@@ -35,7 +35,7 @@ class ReplacementResolverTest {
                 .doesNotContain("us_1.1", "us_2.1", "us_3.1");
         assertThat(resolved.notes()).hasSize(1);
         assertThat(resolved.notes().get(0))
-                .contains("`us`", "`us_1.1`, `us_2.1`, `us_3.1`", "`{ name: us_1, generation: 1, ... }`");
+                .contains("`us`", "`us_1.1`, `us_2.1`, `us_3.1`", "`generation: 1`", "`us_1`, `us_2`, `us_3`");
         var cluster = resolved.topology().backbone();
         var expected = new Census.ExpectedServers(
                 cluster.name(),

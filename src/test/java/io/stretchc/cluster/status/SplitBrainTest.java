@@ -40,7 +40,9 @@ class SplitBrainTest {
 
             assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
             assertThat(survey.splitBrain().orElseThrow().streams()).containsExactly("APP/ORDERS");
-            assertThat(status.headline()).contains("`APP/ORDERS`");
+            assertThat(status.overview().health()).isEqualTo(Health.CRITICAL);
+            assertThat(status.overview().impact()).contains("APP/ORDERS");
+            wording.expect(status.overview().impact());
             wording.expect(status.headline());
             wording.expect(status.nextSteps().get(0).text());
             assertThat(status.meta().leader()).isEqualTo(new ServerName("b1"));
@@ -111,6 +113,6 @@ class SplitBrainTest {
     }
 
     private static ClusterStatus status(Survey survey) {
-        return StatusReader.read(TwoSites.TOPOLOGY, survey, null, "topology.yaml", List.of(REPAIR));
+        return StatusReader.read(TwoSites.TOPOLOGY, survey, null, "topology.yaml", Guidance.of(List.of(REPAIR)));
     }
 }

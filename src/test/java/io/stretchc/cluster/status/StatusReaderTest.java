@@ -175,7 +175,7 @@ final class StatusReaderTest {
                 .startsWith(tuple(ProblemKind.LEADER_BEHIND, names("us_1", "emea_1")));
         wording.expect(status.headline());
         expectWordingOfStreamProblems(status);
-        assertFirstStepIsManual(status, "`emea_1`", "`foo`");
+        assertFirstStepIsManual(status, "`emea_1`", "APP/foo");
     }
 
     @Test
@@ -187,7 +187,7 @@ final class StatusReaderTest {
                 .status();
 
         assertThat(status.meta().leader()).isNull();
-        assertThat(status.headline()).contains("`us_1`, `us_2`").doesNotContain("20");
+        assertThat(status.headline()).contains("us_1, us_2").doesNotContain("20");
         wording.expect(status.headline());
     }
 
@@ -200,7 +200,7 @@ final class StatusReaderTest {
         ClusterStatus status = world.status();
 
         assertThat(streamProblemKinds(status)).contains(ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE);
-        assertFirstStepIsManual(status, "`emea_1`", "`foo`");
+        assertFirstStepIsManual(status, "`emea_1`", "APP/foo");
     }
 
     /** Members that restarted empty never heard from the unreachable one; those of a new stream have. */
@@ -226,7 +226,7 @@ final class StatusReaderTest {
 
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.MESSAGES_LOST);
         expectWordingOfStreamProblems(status);
-        assertFirstStepIsManual(status, "`foo`");
+        assertFirstStepIsManual(status, "APP/foo");
     }
 
     @Test
@@ -321,7 +321,7 @@ final class StatusReaderTest {
         ClusterStatus status = World.healthy().claimedBy("emea_1", "us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
-        assertThat(status.headline()).contains("`emea_1`, `us_1`");
+        assertThat(status.headline()).contains("emea_1, us_1");
         wording.expect(status.headline());
     }
 
@@ -350,15 +350,11 @@ final class StatusReaderTest {
     }
 
     @Test
-    void headlineCountsServersByVersionDuringAnUpgrade() {
+    void mixedVersionsLeaveTheClusterHealthy() {
         World world = World.healthy();
         world.server("us_1").version = "2.10.29";
 
-        ClusterStatus status = world.status();
-
-        assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(status.headline()).contains("2.10.27", "2.10.29");
-        wording.expect(status.headline());
+        assertThat(world.status().state()).isEqualTo(ClusterState.HEALTHY);
     }
 
     @Test

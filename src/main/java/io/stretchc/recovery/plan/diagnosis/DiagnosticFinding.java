@@ -23,7 +23,7 @@ public record DiagnosticFinding(Kind kind, List<String> subjects) {
         STREAMS_WITHOUT_QUORUM("streams have lost their quorum"),
         REMOVED_WITH_STAND_IN("servers were removed, since stand-ins run under their names"),
         REMOVED_BUT_IN_STREAMS("servers were removed, since streams still have them as peers"),
-        REMOVED_BUT_RUNNING("inferred: servers were removed, since they run and the meta group does not count them"),
+        REMOVED_BUT_RUNNING("inferred: servers were removed, since they run and are not in the meta group"),
         REMOVED_BUT_ROUTED("inferred: servers were removed and are not new, since running servers have routes to them"),
         REMOVED_BY_ASSUMPTION(
                 "assumed: absent servers were removed and are not new, since no server reports its routes"),

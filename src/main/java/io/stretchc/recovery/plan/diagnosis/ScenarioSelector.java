@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.diagnosis;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -21,8 +22,6 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.ShellWord;
-import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StepId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -54,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * STALE_STREAM_LEADER  a replica is ahead of its leader            refill
  * REPLACEMENT_RUNS     the replacement of a dead peer runs         replace
  * SERVER_UNREACHABLE   peers are down, but no site or meta leader  try fallback
- * PEERS_UNREACHABLE    peers are down                              ask: lost (replace, recover), or away (bridge,
+ * PEERS_UNREACHABLE    peers are down                              ask: lost (replace, recover), or not (bridge,
  *                                                                  return)?
  * NO_SHARED_QUORUM     connected clusters are down                 refuse
  * NO_META_LEADER       no meta leader, although peers are up       refuse
@@ -73,8 +72,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ScenarioSelector {
-    private static final int MAX_STEPS_NAMED = 3;
-    private static final String TOPOLOGY_DIFFERS = "The cluster is not what the topology declares.";
+
+    private static final String TOPOLOGY_DIFFERS = "The cluster differs from the topology.";
+    private static final Set<String> CHECKING_STEPS = Set.of("census", "verify");
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), /* undo= */ false);
 
     private record Row(DecisionRule rule, BooleanSupplier condition, Supplier<Optional<Recommendation>> action) {}
@@ -177,6 +177,11 @@ public final class ScenarioSelector {
         throw new IllegalStateException("the last row of the decision table always answers");
     }
 
+    /** Returns the declared servers that a failover has removed, as far as the diagnosis and the decision show. */
+    public List<ServerName> removedServers(Decision decision) {
+        return decision.rule() == DecisionRule.SERVERS_ABSENT ? diagnosis.absentServers() : diagnosis.removedServers();
+    }
+
     /** Plans for servers and sites that the operator has declared permanently lost. */
     public PlanResult planPermanentLoss(SiteName scope) {
         PlanResult result = replaceOrRecover(scope);
@@ -185,8 +190,8 @@ public final class ScenarioSelector {
         if (result instanceof PlanResult.Refused && !outdatedNames.isEmpty()) {
             return new PlanResult.Refused(List.of(new Refusal(
                     Reason.OUTDATED_NAMES,
-                    "The topology does not have the names under which servers ran.",
-                    String.join(" ", outdatedNames) + " Then plan again.")));
+                    "The topology is out of date: replacement servers run under new names.",
+                    String.join(" ", outdatedNames) + " Then run this command again.")));
         }
         return result;
     }
@@ -260,21 +265,23 @@ public final class ScenarioSelector {
     }
 
     private Recommendation refill() {
-        return propose("A copy has messages that the leader of its stream lacks.", new Scenario.Refill());
+        return propose(
+                "Data is at risk: a replica has messages that its stream leader lacks. The plan makes that replica the leader.",
+                new Scenario.Refill());
     }
 
     private Recommendation finishReplacement() {
         ServerName server = diagnosis.replacedPeers().get(0);
         String reason = Messages.format(
-                "%s runs as the replacement of `%s`, which is still a member.",
+                "A server replacement is unfinished: %s is running, but `%s` is still a peer.",
                 context.reachableReplacements(server), server);
         return propose(reason, new Scenario.Replace(server, null));
     }
 
     private Optional<Recommendation> tryMovingReplicasAway() {
-        String reason = "Streams lack the replicas that "
-                + Messages.quoteAllWithSuffix(diagnosis.unreachablePeers(), " has", " have")
-                + ", and get them elsewhere. For a short maintenance, just start the server again.";
+        String reason = Messages.format("""
+                If this is a short maintenance, start %s again. Otherwise, re-replicate [its|their] streams on other
+                servers.""", diagnosis.unreachablePeers());
         return tryPlan(reason, FALLBACK);
     }
 
@@ -316,48 +323,49 @@ public final class ScenarioSelector {
         int voters = context.snapshot().voters().size();
         int size = context.snapshot().meta().size();
         return Refusal.of(Reason.SURVIVORS_MISSING, """
-                All servers of this cluster answer. But it shares its meta group with connected clusters, and only %s of
-                all %s members answer. Streams go on; until more members answer, none can be created, changed or moved.
+                Streams cannot be created, changed or moved: the meta group is shared with connected clusters, and
+                only %s of its %s peers are reachable. All servers of this cluster are up, and existing streams keep
+                working.
 
-                Start the servers of the other clusters, or repair the gateways. If servers there are gone for good,
-                name all of them: `stretchc plan --lost %s TOPOLOGY`.""", voters, size, names);
+                Start the servers of the other clusters, or repair the gateways. If those servers are permanently
+                lost, list all of them: `stretchc plan --lost %s TOPOLOGY`.""", voters, size, names);
     }
 
     private static Refusal noMetaLeader() {
         return Refusal.of(Reason.ELECTION_PENDING, """
-                The meta group has no leader, although enough members answer.
+                The meta group has a quorum, but has not elected a leader yet.
 
-                Look again in 20 s. If it has none then, look at the logs of the servers, and at the links between
-                them.""");
+                Try again in 20 s. If there is still no leader, check the server logs and the routes between the
+                servers.""");
     }
 
     private Optional<Recommendation> tryAddingPeers() {
-        String reason = "Streams lack replicas although other servers have their tags, and no server takes the free"
-                + " places by itself.";
+        String reason =
+                "Streams are under-replicated, although other servers match their placement. nats-server does not add the missing replicas by itself.";
         return tryPlan(reason, FALLBACK);
     }
 
     private Refusal justStarted() {
         List<ServerName> servers = diagnosis.justStartedServers();
         return Refusal.of(Reason.MEMBERS_UNCLEAR, """
-                %s [runs|run] for less than a minute, and the meta group does not count [it|them] yet.
+                %s started less than a minute ago, and [has|have] not joined the meta group yet.
 
-                If a recovery gave %s up, stop [it|them] now: [it deletes what only its disk holds|they delete what only
-                their disks hold]. If [it is|they are] new, look again in 20 s.""", servers, servers);
+                If %s [was|were] declared lost, stop [it|them] now: a removed server deletes messages that may exist
+                only in its store. If [it is|they are] new, try again in 20 s.""", servers, servers);
     }
 
     private Optional<Recommendation> tryFinishingRecovery(List<ServerName> removed) {
         String reason = Messages.format("""
-                The recovery without %s has not come to its end: streams still lack a majority.""", removed);
+                The failover from %s is unfinished: some streams still have no quorum.""", removed);
         return tryPlan(reason, new Scenario.Recover(scopeOf(removed)));
     }
 
     /** Prefers to rebuild a site under new names, because a removed name is hard to readmit. */
     private Recommendation proposeRestoreOrReadmit(List<ServerName> removed) {
-        String reason = Messages.format("""
-                %s [was|were] given up. The others go on without [it|them]. This plan is for the moment when the
-                machines are there again. Do not start their old servers before: an old disk may have the last copy of a
-                message.""", removed);
+        String reason = Messages.format(
+                """
+                Fail back when the machines of %s are available again. Until then, keep the old servers stopped:
+                their stores may hold messages that exist nowhere else.""", ServerPhrase.of(context.input().topology(), removed).text());
         List<SiteName> removedSites = diagnosis.sitesCoveredBy(removed);
         var candidates = new ArrayList<Scenario>();
         for (SiteName site : removed.stream()
@@ -391,33 +399,37 @@ public final class ScenarioSelector {
                 .filter(site -> !arbiterSites.contains(site.text()))
                 .<Scenario>map(Scenario.Return::new)
                 .toList();
-        return onlyIfPlanned(proposeFirst("Reserves still run, and every site answers.", candidates));
+        return onlyIfPlanned(proposeFirst("All sites are up again, so the temporary failover can end.", candidates));
     }
 
     private Optional<Recommendation> tryChange() {
         if (!(planChange() instanceof PlanResult.Planned planned)) {
             return Optional.empty();
         }
-        String introduction = diagnosis.drainedServers().isEmpty()
-                ? TOPOLOGY_DIFFERS + " To be done: "
-                : "Servers are relieved for a maintenance. When it is over, everything comes back: ";
-        return Optional.of(new Proposal(introduction + nameChangingSteps(planned.plan()) + ".", planned));
+        if (!diagnosis.drainedServers().isEmpty()) {
+            return Optional.of(
+                    new Proposal("When the maintenance is over, return the drained servers to service.", planned));
+        }
+        return Optional.of(new Proposal(TOPOLOGY_DIFFERS + describeChanges(planned.plan()), planned));
     }
 
-    private static String nameChangingSteps(Plan plan) {
-        List<StepId> steps = plan.steps().stream()
-                .filter(step -> !step.action().is(WAITS))
-                .map(Step::id)
-                .filter(id -> !id.text().equals("census"))
+    private static String describeChanges(Plan plan) {
+        List<String> titles = plan.steps().stream()
+                .filter(step -> !step.action().is(WAITS)
+                        && !CHECKING_STEPS.contains(step.id().text()))
+                .map(step -> Messages.sanitizeSentence(step.action().title()))
                 .toList();
-        String more = steps.size() > MAX_STEPS_NAMED ? " and " + (steps.size() - MAX_STEPS_NAMED) + " more" : "";
-        return Messages.quoteAll(steps.stream().limit(MAX_STEPS_NAMED).toList()) + more;
+        if (titles.isEmpty()) {
+            return "";
+        }
+        return " The plan begins with: " + titles.get(0) + ".";
     }
 
     private Recommendation upgrade() {
         ServerVersion version = diagnosis.pendingUpgrade().orElseThrow();
         return propose(
-                "Not all servers run nats-server " + version + ".", new Scenario.Upgrade(version, /* direct= */ false));
+                "Some servers still need the upgrade to nats-server " + version + ".",
+                new Scenario.Upgrade(version, /* direct= */ false));
     }
 
     private Recommendation resultWithoutPlan() {

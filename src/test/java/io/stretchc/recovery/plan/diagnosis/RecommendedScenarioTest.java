@@ -123,8 +123,7 @@ class RecommendedScenarioTest {
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons())
                                 .singleElement()
-                                .satisfies(
-                                        r -> assertThat(r.remedy()).contains("`{ name: us_1, generation: 1, ... }`")));
+                                .satisfies(r -> assertThat(r.remedy()).contains("`generation: 1`", "`us_1`")));
     }
 
     @Test
@@ -159,7 +158,7 @@ class RecommendedScenarioTest {
         var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         for (Scenario moving : List.of(new Scenario.Home(), LostSite.change(List.of(), List.of()))) {
             Refusal refusal = LostSite.refusedFor(Refusal.Reason.STREAM_WITHOUT_LEADER, Planner.plan(input, moving));
-            assertThat(refusal.problem()).contains("`foo`", "`APP`");
+            assertThat(refusal.problem()).contains("foo", "APP");
             assertThat(refusal.suggestedRemedy()).isEqualTo(Invariant.IV204.suggestedRemedy());
         }
 

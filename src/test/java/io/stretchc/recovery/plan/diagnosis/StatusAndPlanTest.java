@@ -52,6 +52,8 @@ final class StatusAndPlanTest {
                     .isEqualTo(named.contains(defaultCommand));
             for (String command : named) {
                 if (command.startsWith("stretchc plan ")) {
+                    assertThat(command.replace(topology, "TOPOLOGY"))
+                            .matches("stretchc plan (--(lost|unavailable) \\S+ )?TOPOLOGY -o \\S+");
                     assertThat(makesPlan(snapshot, command))
                             .as("seed %d, %s", seed, command)
                             .isTrue();
@@ -68,7 +70,7 @@ final class StatusAndPlanTest {
         Files.deleteIfExists(plan);
         run(
                 snapshot,
-                command.replace("plan.yaml", plan.toString())
+                (command.substring(0, command.lastIndexOf(' ') + 1) + plan)
                         .substring("stretchc ".length())
                         .split(" ", -1));
         return Files.exists(plan) && !Files.readString(plan).endsWith("steps: []\n");

@@ -1,0 +1,71 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.StreamStatus.Condition;
+import io.stretchc.cluster.status.StreamStatus.Writable;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+
+/** Says what the clients of a cluster notice, which is the first question in an incident. */
+record ImpactText(StatusInputs inputs) {
+    String describe() {
+        SplitBrain split = inputs.splitBrain();
+        if (split != null) {
+            return split.impact();
+        }
+        var sentences = new ArrayList<String>();
+        long atRisk = inputs.countStreams(Condition.DATA_AT_RISK);
+        if (atRisk > 0) {
+            sentences.add(Messages.format("Data is at risk in %s [stream|streams].", atRisk));
+        }
+        sentences.add(describeWrites());
+        long withStoppedConsumers = inputs.countStreamsWith(p -> p.kind() == ProblemKind.CONSUMER_UNAVAILABLE);
+        if (withStoppedConsumers > 0) {
+            sentences.add(Messages.format(
+                    "%s [stream has|streams have] consumers that deliver no messages.", withStoppedConsumers));
+        }
+        long missing = inputs.countStreams(Condition.MISSING);
+        if (missing > 0) {
+            sentences.add(Messages.format("%s declared [stream does|streams do] not exist.", missing));
+        }
+        if (!inputs.meta().hasQuorum() || inputs.hasProblem(ProblemKind.META_LEADERLESS)) {
+            sentences.add("Streams and consumers cannot be created or changed.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private String describeWrites() {
+        long total = countAllStreams();
+        long rejecting = inputs.countStreams(Writable.NO);
+        long unknown = inputs.countStreams(Writable.UNKNOWN);
+        if (total == 0) {
+            return "No streams were found.";
+        }
+        if (rejecting == 0 && unknown == 0) {
+            return total == 1
+                    ? "The only stream accepts writes."
+                    : "All streams accept writes (" + total + " of " + total + ").";
+        }
+        if (total == 1) {
+            return rejecting == 1 ? "The only stream rejects writes." : "The only stream may reject writes.";
+        }
+        String all = Messages.formatCount(total, "stream");
+        var sentences = new ArrayList<String>();
+        if (rejecting > 0) {
+            sentences.add(rejecting + " of " + all + (rejecting == 1 ? " rejects" : " reject") + " writes.");
+        }
+        if (unknown > 0) {
+            sentences.add(unknown + " of " + all + " may reject writes.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    /** Counts the observed streams, and the declared ones that may exist on servers that were not observed. */
+    private long countAllStreams() {
+        ClusterSnapshot snapshot = inputs.context().snapshot();
+        long unobserved = inputs.countStreamsWith(problem -> (problem.kind() == ProblemKind.NO_REACHABLE_REPLICA
+                        || problem.kind().isInconclusive())
+                && snapshot.stream(problem.account(), problem.stream()).isEmpty());
+        return snapshot.streams().size() + unobserved;
+    }
+}

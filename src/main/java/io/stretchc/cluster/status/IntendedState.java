@@ -1,0 +1,93 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The deviations from the topology that a failover or a drain has made on purpose, and that last until the failback.
+ *
+ * @param lost the declared servers that were removed, or for which a stand-in runs
+ * @param standIns those of them for which a stand-in runs
+ */
+record IntendedState(CheckContext context, List<ServerName> lost, List<ServerName> standIns, List<ServerName> drained) {
+    static IntendedState of(CheckContext context, List<ServerStatus> servers, List<ServerName> removed) {
+        List<ServerName> standIns = servers.stream()
+                .filter(s -> s.role() == Role.STAND_IN
+                        && context.declaredCluster().server(s.name()).isPresent())
+                .map(ServerStatus::name)
+                .toList();
+        Stream<ServerName> stopped = context.membership().unreachable().stream().filter(removed::contains);
+        List<ServerName> lost =
+                Stream.concat(standIns.stream(), stopped).sorted().toList();
+        return new IntendedState(context, lost, standIns, context.snapshot().drainedServers(context.declaredCluster()));
+    }
+
+    /** Returns whether the problem is an intended result of the failover or the drain. */
+    boolean explains(Problem problem) {
+        if (lost.isEmpty() && drained.isEmpty()) {
+            return false;
+        }
+        Optional<StreamState> stream = context.snapshot().stream(problem.account(), problem.stream());
+        return switch (problem.kind()) {
+            case SERVER_UNREACHABLE, SERVER_LEFT_OUT ->
+                !problem.servers().isEmpty() && lost.containsAll(problem.servers());
+            case DRAINED, META_LEADER_MISPLACED, LEADER_MISPLACED, ON_FALLBACK, ON_TEMPORARY_TAGS -> true;
+            case ONE_SITE ->
+                !phrase(lost).sites().isEmpty() || !phrase(drained).sites().isEmpty();
+            case CONFIG_DIFFERS ->
+                stream.filter(s -> PlacementChecks.differsOnlyInPlacement(context, s))
+                        .isPresent();
+            // A stream that a plan scaled down has all the peers that its configuration asks for.
+            case REPLICAS_MISSING ->
+                stream.filter(s -> s.members().size() >= s.config().replicas()).isPresent();
+            default -> false;
+        };
+    }
+
+    /** Describes the intended deviations, one sentence for each kind. */
+    List<String> describe(List<Problem> problems) {
+        List<Problem> intended = problems.stream().filter(this::explains).toList();
+        var sentences = new ArrayList<String>();
+        if (!standIns.isEmpty()) {
+            sentences.add("Empty stand-ins vote in the meta group for "
+                    + phrase(standIns).text() + ".");
+        }
+        List<ServerName> removed =
+                lost.stream().filter(server -> !standIns.contains(server)).toList();
+        if (!removed.isEmpty()) {
+            sentences.add("The meta group no longer includes " + phrase(removed).text() + ".");
+        }
+        addStreams(sentences, intended, ProblemKind.ON_FALLBACK, "on a fallback placement");
+        addStreams(sentences, intended, ProblemKind.ON_TEMPORARY_TAGS, "placed with temporary tags");
+        addStreams(sentences, intended, ProblemKind.CONFIG_DIFFERS, "moved or scaled down");
+        addStreams(sentences, intended, ProblemKind.REPLICAS_MISSING, "scaled down");
+        addStreams(sentences, intended, ProblemKind.ONE_SITE, "in a single site");
+        if (Problem.containsKind(intended, ProblemKind.META_LEADER_MISPLACED)
+                || Problem.containsKind(intended, ProblemKind.LEADER_MISPLACED)) {
+            sentences.add("Leaders are outside their preferred site.");
+        }
+        return sentences;
+    }
+
+    private static void addStreams(List<String> sentences, List<Problem> problems, ProblemKind kind, String state) {
+        List<String> streams = problems.stream()
+                .filter(problem -> problem.kind() == kind)
+                .map(problem -> problem.account() + "/" + problem.stream())
+                .distinct()
+                .toList();
+        if (!streams.isEmpty()) {
+            sentences.add(Messages.format(
+                    "%s [stream is|streams are] %s: %s.", streams.size(), state, DisplayedNames.list(streams)));
+        }
+    }
+
+    private ServerPhrase phrase(List<ServerName> servers) {
+        return ServerPhrase.of(context.topology(), servers);
+    }
+}

@@ -1,0 +1,51 @@
+package io.stretchc.recovery.plan.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.GoldenTexts;
+import io.stretchc.cluster.status.NextStep;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Recommendation.LossQuestion;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The choices that {@code status} and {@code plan} offer for an unreachable site. */
+final class LossAdviceTest {
+    @RegisterExtension
+    final GoldenTexts wording = new GoldenTexts();
+
+    private static LossAdvice adviceOn(String version) {
+        var input = new PlanInput(
+                LostSite.RICH, LostSite.SOURCE, LostSite.of(version).snapshot(), "sha256:s", null);
+        var selector = new ScenarioSelector(input, Planner::plan, () -> new PlanResult.NothingToDo(""));
+        return new LossAdvice((LossQuestion) selector.decide().recommendation(), input, "t.yaml");
+    }
+
+    @Test
+    void eachAnswerHasAPlainPlanCommand() {
+        LossAdvice advice = adviceOn("2.10.27");
+
+        assertThat(advice.steps())
+                .extracting(NextStep::command)
+                .containsExactly(
+                        "stretchc plan --unavailable us t.yaml -o plan.yaml",
+                        "stretchc plan --lost us t.yaml -o recover-us.yaml");
+        wording.expect(advice.prompt().strip());
+        wording.expect(advice.refusal().problem() + "\n" + advice.refusal().remedy());
+    }
+
+    @Test
+    void versionWithoutTemporaryFailoverOnlyOffersToWait() {
+        LossAdvice advice = adviceOn("2.12.15");
+
+        assertThat(advice.steps())
+                .extracting(NextStep::kind)
+                .containsExactly(NextStep.Kind.MANUAL, NextStep.Kind.PLAN_LOST);
+        assertThat(advice.steps().get(0).text()).contains("2.12.15").doesNotContain("stretchc plan");
+        wording.expect(advice.prompt().strip());
+        wording.expect(advice.refusal().remedy());
+    }
+}
