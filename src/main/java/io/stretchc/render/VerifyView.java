@@ -90,7 +90,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
     }
 
     /**
-     * Renders the invariants that hold, then the unknown ones, and last, where they stay on the screen, the violated ones.
+     * Renders the invariants that hold, then the unknown ones. Violated ones come last, where they stay on the screen.
      *
      * @param commandArguments the topology file and the connection options, for the commands in remedies
      */

@@ -116,10 +116,10 @@ public final class StopCheck {
         } else if (impact.losesPeer()) {
             reportImpact(subject, name, stream.members(), impact);
         }
-        stream.consumers().forEach(consumer -> checkConsumer(stream, path, consumer));
+        stream.consumers().forEach(consumer -> checkConsumer(path, consumer));
     }
 
-    private void checkConsumer(StreamState stream, String streamPath, ConsumerState consumer) {
+    private void checkConsumer(String streamPath, ConsumerState consumer) {
         QuorumImpact impact = safety.impactOn(consumer);
         if (consumer.durable() && impact.losesPeer()) {
             String subject = "consumer " + streamPath + "/" + Messages.sanitize(consumer.name());

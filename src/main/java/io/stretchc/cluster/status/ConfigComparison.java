@@ -56,7 +56,8 @@ public record ConfigComparison(
         }
         String hint = differingSettings == null
                 ? ""
-                : " The settings that the server reports match. To compare all settings, run `stretchc verify --config FILE`.";
+                : " The settings that the server reports match. To compare all settings, run"
+                        + " `stretchc verify --config FILE`.";
         return Optional.of(Messages.format(
                 "The running configuration has digest %s, but the compiled one has %s (`%s`).%s",
                 abbreviate(runningDigest), abbreviate(expectedDigest), model.configPath(), hint));

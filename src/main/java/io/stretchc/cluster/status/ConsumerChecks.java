@@ -56,7 +56,8 @@ final class ConsumerChecks {
         String subject = consumers.size() == 1 ? "Consumer" : "Consumers";
         String elsewhere = unreachable.isEmpty() ? "" : " " + text("Replicas may be on %s.", unreachable);
         String message = text(
-                "%s %s [has|have] no quorum and [delivers|deliver] no messages. [Its position is|Their positions are] kept.%s",
+                "%s %s [has|have] no quorum and [delivers|deliver] no messages."
+                        + " [Its position is|Their positions are] kept.%s",
                 subject, names, elsewhere);
         if (stream.now().leader() != null) {
             findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, unreachable, "%s", message);

@@ -72,7 +72,7 @@ final class PlacementChecks {
         }
     }
 
-    /** Returns whether a stream is as declared, apart from the placement and replica count, which a failover changes. */
+    /** Returns whether a stream is as declared, apart from its placement and replica count. */
     static boolean differsOnlyInPlacement(CheckContext context, StreamState stream) {
         return context.declaredStreams()
                 .find(stream)

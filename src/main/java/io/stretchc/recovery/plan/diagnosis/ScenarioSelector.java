@@ -266,7 +266,8 @@ public final class ScenarioSelector {
 
     private Recommendation refill() {
         return propose(
-                "Data is at risk: a replica has messages that its stream leader lacks. The plan makes that replica the leader.",
+                "Data is at risk: a replica has messages that its stream leader lacks."
+                        + " The plan makes that replica the leader.",
                 new Scenario.Refill());
     }
 
@@ -340,8 +341,8 @@ public final class ScenarioSelector {
     }
 
     private Optional<Recommendation> tryAddingPeers() {
-        String reason =
-                "Streams are under-replicated, although other servers match their placement. nats-server does not add the missing replicas by itself.";
+        String reason = "Streams are under-replicated, although other servers match their placement."
+                + " nats-server does not add the missing replicas by itself.";
         return tryPlan(reason, FALLBACK);
     }
 

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.status.NextStep;
+import io.stretchc.cluster.status.World;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -47,5 +50,22 @@ final class LossAdviceTest {
         assertThat(advice.steps().get(0).text()).contains("2.12.15").doesNotContain("stretchc plan");
         wording.expect(advice.prompt().strip());
         wording.expect(advice.refusal().remedy());
+    }
+
+    @Test
+    void removedServersAreReportedOnlyAfterAFailover() {
+        assertThat(removedServers(World.healthy().killed("us_1", "us_2", "us_3").leaderless()))
+                .isEmpty();
+        assertThat(removedServers(World.healthy()
+                        .killed("us_1", "us_2", "us_3")
+                        .withMetaMembers(3, "emea_1", "emea_2", "emea_3")))
+                .extracting(ServerName::text)
+                .containsExactly("us_1", "us_2", "us_3");
+    }
+
+    private static List<ServerName> removedServers(World world) {
+        var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
+        var selector = new ScenarioSelector(input, Planner::plan, () -> new PlanResult.NothingToDo(""));
+        return selector.removedServers(selector.decide());
     }
 }
