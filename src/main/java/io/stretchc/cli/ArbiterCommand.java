@@ -34,10 +34,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "arbiter",
         description = {
-            "Write only the arbiter or stand-in configurations that a site keeps ready.",
-            "Reserves that the topology does not declare get free ports of the site: as many arbiters"
-                    + " as the loss of another site requires, or stand-ins if the nats-server version needs those."
-                    + " Such files are not part of the topology: `compile` neither updates nor removes them."
+            "Generate the arbiter or stand-in configurations for one site.",
+            "These standby servers restore the meta quorum after another site is lost. An arbiter is an empty server"
+                    + " with a new name; a stand-in is an empty server that takes a lost server's name.",
+            "If the topology declares none, this command derives the ones that the nats-server version needs, on"
+                    + " free ports of a host in the site. `compile` does not update or remove derived files."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc arbiter topologies/stretch.yaml --site emea --count 2")
@@ -46,10 +47,13 @@ final class ArbiterCommand extends AbstractCommand {
     @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
     private String topologyFile;
 
-    @Option(names = "--site", paramLabel = "S", required = true, description = "Site in which they will run.")
+    @Option(names = "--site", paramLabel = "S", required = true, description = "Site where the standby servers run.")
     private String site;
 
-    @Option(names = "--count", paramLabel = "N", description = "Number of arbiters, instead of the declared ones.")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "Number of arbiters to generate (default: as declared or needed).")
     private @Nullable Integer count;
 
     @Mixin
@@ -67,7 +71,7 @@ final class ArbiterCommand extends AbstractCommand {
                 String hint = NameSuggester.didYouMean(site, names);
                 return console.fail(
                         ExitCode.USAGE,
-                        "the topology has no site " + Messages.quote(site) + "; it has " + Messages.quoteAll(names)
+                        "unknown site " + Messages.quote(site) + "\n\nThe topology declares " + Messages.quoteAll(names)
                                 + "." + hint);
             }
             Optional<String> refusal = loaded.checked().failed() ? Optional.empty() : findRefusal(topology);
@@ -129,11 +133,11 @@ final class ArbiterCommand extends AbstractCommand {
     /** Explains why there is nothing to write; empty if there is something. */
     private Optional<String> findRefusal(ResolvedTopology topology) {
         if (topology.backbone().servers().isEmpty()) {
-            return Optional.of("the topology has no servers yet, so no arbiter is needed.");
+            return Optional.of("no arbiter is needed: the topology has no servers");
         }
         if (topology.backbone().isStandalone()) {
-            return Optional.of("the cluster is a single server, which has no meta group, so that an arbiter has"
-                    + " nothing to vote in. Add servers, or declare the arbiter in the topology.");
+            return Optional.of("no arbiter is needed: a single server has no meta group\n\n"
+                    + "Add servers, or declare the arbiter in the topology.");
         }
         if (count != null) {
             return refuseIfNewNamesAreIgnored(topology);
@@ -144,10 +148,10 @@ final class ArbiterCommand extends AbstractCommand {
         ServerVersion version = topology.backbone().version();
         boolean usesRescue = version != null && Technique.bestOn(version) == Technique.RESCUE;
         String reason = usesRescue
-                ? "nats-server " + version
-                        + " needs no arbiter: META.RESCUE brings the quorum back without further servers."
-                : "the loss of no other site costs the meta quorum, so no arbiter is needed.";
-        return Optional.of(reason + " To have arbiters or stand-ins anyway, declare them in the topology.");
+                ? "nats-server " + version + " restores the quorum with META.RESCUE"
+                : "the meta group keeps its quorum if any other site is lost";
+        return Optional.of("no arbiter is needed: " + reason
+                + "\n\nTo generate arbiters or stand-ins anyway, declare them in the topology.");
     }
 
     /** Refuses arbiters on versions that ignore the votes of servers with new names, since arbiters have new names. */
@@ -156,10 +160,10 @@ final class ArbiterCommand extends AbstractCommand {
         if (version == null || Technique.NEW_SERVERS.worksOn(version) || Technique.ARBITER.worksOn(version)) {
             return Optional.empty();
         }
-        return Optional.of("nats-server " + version + " ignores the votes of servers with new names, so that no number"
-                + " of arbiters brings the quorum back. "
-                + (Technique.RESCUE.worksOn(version)
-                        ? "META.RESCUE does, without further servers."
-                        : "Stand-ins do; this command writes them without --count."));
+        String alternative = Technique.RESCUE.worksOn(version)
+                ? "It uses META.RESCUE instead, which needs no standby servers."
+                : "To generate stand-ins instead, run this command without --count.";
+        return Optional.of("arbiters cannot restore the quorum on nats-server " + version
+                + "\n\nThis version ignores votes from unknown peers. " + alternative);
     }
 }

@@ -23,14 +23,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compile",
         description = {
-            "Write the configuration of every server, arbiter, stand-in and replacement.",
-            "Beside them: survival.md, what the cluster survives; and plans/recover-SITE.md, the way"
-                    + " back from the loss of each site."
+            "Generate the nats-server configuration of every server and standby server.",
+            "Also generates survival.md, a fault tolerance report, and plans/recover-SITE.md, a preview of the"
+                    + " failover from each site."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc compile topologies/stretch.yaml",
-            "  stretchc compile --check   # all of topologies/, in CI"
+            "  stretchc compile --check   # in CI: check every file in topologies/"
         })
 final class CompileCommand extends AbstractCommand {
     private static final Path DEFAULT_DIRECTORY = Path.of("topologies");
@@ -45,7 +45,7 @@ final class CompileCommand extends AbstractCommand {
     @Option(
             names = "--format",
             paramLabel = "F",
-            description = "conf, or helm: values for the official Helm chart of NATS, a file for each release.")
+            description = "conf (default), or helm for one values file per release of the NATS Helm chart.")
     private Format format = Format.conf;
 
     @Mixin
@@ -61,7 +61,9 @@ final class CompileCommand extends AbstractCommand {
     ExitCode run(Console console) {
         List<String> files = topologyFiles.isEmpty() ? findDefaultTopologies() : topologyFiles;
         if (files.isEmpty()) {
-            return console.fail(ExitCode.USAGE, "no topology was given, and topologies/ contains none.");
+            return console.fail(
+                    ExitCode.USAGE,
+                    "no topology found\n\nPass a topology file, put one in topologies/, or create one with `stretchc init`.");
         }
         var compiler = new ConfigCompiler(Resources.templates());
         var writer = new OutputWriter(console, outputOptions);
@@ -71,8 +73,11 @@ final class CompileCommand extends AbstractCommand {
         var impossible = new ArrayList<String>();
         ExitCode exitCode = writer.write(
                 files, topology -> compileHelmValues(topology, compiler, impossible), OutputWriter.Scope.SOME_FILES);
-        impossible.forEach(problem -> console.say("stretchc: " + problem));
-        return impossible.isEmpty() ? exitCode : ExitCode.INVALID;
+        if (impossible.isEmpty()) {
+            return exitCode;
+        }
+        return console.fail(
+                ExitCode.INVALID, "the Helm chart cannot express this topology\n\n" + String.join("\n", impossible));
     }
 
     private static List<String> findDefaultTopologies() {

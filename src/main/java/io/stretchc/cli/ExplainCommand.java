@@ -24,8 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         description = {
-            "Explain a code of `validate` or `verify` and how to fix what it reports, or a key of the" + " topology.",
-            "Without a word, list all codes; `topology` lists the keys of the highest level."
+            "Explain a finding code or a topology key.",
+            "Without an argument, lists all codes of `validate` and `verify`. `stretchc explain topology` lists the"
+                    + " top-level keys."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {"  stretchc explain QM102", "  stretchc explain sites.servers.host", "  stretchc explain --versions"})
@@ -37,19 +38,17 @@ final class ExplainCommand extends AbstractCommand {
             arity = "0..1",
             paramLabel = "CODE|KEY",
             completionCandidates = Terms.class,
-            description = "A code, such as QM102 or IV101, or a key, such as sites.servers.host.")
+            description = "Finding code (QM102, IV101) or topology key (sites.servers.host).")
     private @Nullable String term;
 
-    @Option(
-            names = "--versions",
-            description = "List the facts in which releases of nats-server differ, with the evidence.")
+    @Option(names = "--versions", description = "List the behaviours that differ between nats-server versions.")
     private boolean listsVersions;
 
     @Override
     ExitCode run(Console console) {
         if (listsVersions) {
             if (term != null) {
-                return console.fail(ExitCode.USAGE, "--versions takes no code.");
+                return console.fail(ExitCode.USAGE, "--versions cannot be combined with a code or key");
             }
             console.print(ExplainPages.renderVersions(console.screen()));
             return ExitCode.OK;
@@ -74,7 +73,8 @@ final class ExplainCommand extends AbstractCommand {
         String hint = NameSuggester.didYouMean(wanted, codes().toList());
         return console.fail(
                 ExitCode.USAGE,
-                "there is no code " + Messages.quote(term) + "." + hint + " `stretchc explain` lists all codes.");
+                "unknown code " + Messages.quote(term) + "\n\n"
+                        + (hint + " Run `stretchc explain` to list all codes.").strip());
     }
 
     private static ExitCode explainKey(Console console, String name) {
@@ -91,9 +91,9 @@ final class ExplainCommand extends AbstractCommand {
         List<String> suggestions = suggestKeys(topology, path);
         return console.fail(
                 ExitCode.USAGE,
-                "there is no key " + Messages.quote(name) + ". "
+                "unknown key " + Messages.quote(name) + "\n\n"
                         + (suggestions.isEmpty()
-                                ? "`stretchc explain topology` lists the keys, and `stretchc explain` all codes."
+                                ? "Run `stretchc explain topology` to list the keys."
                                 : "Did you mean " + Messages.quoteAll(suggestions) + "?"));
     }
 

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description = {
-            "Write a commented topology to start from. Never overwrites a file.",
-            "Also writes topology.schema.json beside it, with which editors complete and explain its"
-                    + " keys, and a .gitignore that keeps journals and copies of stores out of the repository."
+            "Create a commented starter topology.",
+            "Also creates topology.schema.json for editor completion, and a .gitignore for journals and store"
+                    + " backups. Never overwrites an existing file."
         },
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc init topology.yaml --cluster ORDERS --sites us,emea --servers 3 --server-version 2.10.27")
@@ -36,11 +36,11 @@ final class InitCommand extends AbstractCommand {
     private static final int MAX_SITES = 20;
     private static final String NAME_PATTERN = "[A-Za-z][A-Za-z0-9_-]{0,62}";
     private static final String GITIGNORE = """
-            # Written by `stretchc apply`. Copies of stores contain messages.
+            # Written by `stretchc apply`. Store backups contain message data.
             *.stores/
             *.journal.jsonl*
             *.yaml.topology.yaml
-            # Plans, reports of drills, and the stores of servers that run in this directory.
+            # Plans, drill reports, and the stores of servers that run in this directory.
             /plan.yaml
             /drill-*/
             /data/
@@ -53,7 +53,7 @@ final class InitCommand extends AbstractCommand {
             description = "File to write (default: standard output).")
     private @Nullable String outputFile;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Name of the cluster (default: STRETCH).")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Cluster name (default: STRETCH).")
     private String cluster = "STRETCH";
 
     @Option(
@@ -62,7 +62,7 @@ final class InitCommand extends AbstractCommand {
             hideParamSyntax = true,
             split = ",",
             defaultValue = "east,west",
-            description = "Names of the sites (default: east,west).")
+            description = "Site names (default: east,west).")
     private List<String> sites;
 
     @Option(names = "--servers", paramLabel = "N", description = "Servers per site (default: 3).")
@@ -73,7 +73,7 @@ final class InitCommand extends AbstractCommand {
             paramLabel = "V",
             converter = VersionConverter.class,
             defaultValue = "2.12.15",
-            description = "Version of nats-server (default: 2.12.15).")
+            description = "nats-server version (default: 2.12.15).")
     private ServerVersion version;
 
     @Override
@@ -83,15 +83,15 @@ final class InitCommand extends AbstractCommand {
         if (!hasValidNames || hasDuplicates) {
             return console.fail(
                     ExitCode.USAGE,
-                    "names of clusters and sites must be different, begin with a letter, and contain only letters,"
-                            + " digits, `_` and `-`.");
+                    "invalid cluster or site name\n\nNames must start with a letter and contain only letters, digits,"
+                            + " `_` and `-`. Site names must be unique.");
         }
         OptionChecks.requireInRange("--servers", serversPerSite, 1, 100);
         if (sites.size() > MAX_SITES) {
-            return console.fail(ExitCode.USAGE, "there can be at most " + MAX_SITES + " sites.");
+            return console.fail(ExitCode.USAGE, "--sites accepts at most " + MAX_SITES + " sites");
         }
         if (version.major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version)) {
-            return console.fail(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x.");
+            return console.fail(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x version");
         }
         String text = new Scaffold(cluster, sites, serversPerSite, version.toString()).render(Resources.templates());
         String name = outputFile;
@@ -104,10 +104,10 @@ final class InitCommand extends AbstractCommand {
             Path schema = written.resolveSibling("topology.schema.json");
             if (!Files.exists(schema, LinkOption.NOFOLLOW_LINKS)) {
                 Files.writeString(schema, Resources.schemaText(), StandardOpenOption.CREATE_NEW);
-                console.say("wrote " + schema + " for editors");
+                console.say("Created " + schema + " for editor completion.");
             }
             ignoreLocalFiles(written.resolveSibling(".gitignore"), console);
-            console.say("wrote " + name + "; next: stretchc validate " + name);
+            console.say("Created " + name + ". Next: stretchc validate " + name);
             return ExitCode.OK;
         } catch (IOException | InvalidPathException e) {
             throw CommandExitException.cannotWrite(name, e);
@@ -118,7 +118,7 @@ final class InitCommand extends AbstractCommand {
     private static void ignoreLocalFiles(Path gitignore, Console console) throws IOException {
         if (!Files.exists(gitignore, LinkOption.NOFOLLOW_LINKS)) {
             Files.writeString(gitignore, GITIGNORE, StandardOpenOption.CREATE_NEW);
-            console.say("wrote " + gitignore);
+            console.say("Created " + gitignore + ".");
             return;
         }
         List<String> present =
@@ -128,7 +128,7 @@ final class InitCommand extends AbstractCommand {
                 .filter(line -> !line.startsWith("#") && !present.contains(line))
                 .toList();
         if (!missing.isEmpty()) {
-            console.say("To keep messages and journals out of Git, add to " + gitignore + ": "
+            console.say("To keep store backups and journals out of Git, add these lines to " + gitignore + ": "
                     + Messages.quoteAll(missing));
         }
     }

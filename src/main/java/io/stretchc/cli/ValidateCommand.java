@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc validate}: reports every finding about topologies in one run. */
 @Command(
         name = "validate",
-        description =
-                "Check topologies, first against the schema, then for meaning; report all findings in one" + " run.",
+        description = "Check topologies for errors and fault tolerance risks.",
         footerHeading = AbstractCommand.EXAMPLE,
         footer = "  stretchc validate topologies/*.yaml --format sarif > findings.sarif")
 final class ValidateCommand extends AbstractCommand {
@@ -25,26 +24,28 @@ final class ValidateCommand extends AbstractCommand {
             arity = "1..*",
             paramLabel = "TOPOLOGY...",
             hideParamSyntax = true,
-            description = "Topology files; - is standard input.")
+            description = "Topology files, or - for standard input.")
     private List<String> topologyFiles = List.of();
 
-    @Option(names = "--format", paramLabel = "F", description = "text, json, sarif or github.")
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text (default), json, sarif or github.")
     private DiagnosticReporter.Format format = DiagnosticReporter.Format.text;
 
-    @Option(names = "--strict", description = "Fail on warnings, too.")
+    @Option(names = "--strict", description = "Treat warnings as errors.")
     private boolean strict;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Compiled files (default: out). --strict does not fail on kinds of warnings that are newer.")
+            description =
+                    "Output directory of `compile` (default: out). --strict enforces checks added by a stretchc upgrade"
+                            + " only after the next `compile` into it.")
     private Path configDirectory = Path.of("out");
 
     @Option(
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "Check for this nats-server version instead of the declared one.")
+            description = "Validate against this nats-server version instead of the declared one.")
     private @Nullable ServerVersion version;
 
     @Override

@@ -24,11 +24,11 @@ public final class Upgrades {
     public static Optional<String> describeIncompatibility(ServerVersion older, ServerVersion newer) {
         if (ServerFact.DELETED_RANGES_REPLICATED.isTrueFor(newer)
                 && !ServerFact.DELETED_RANGES_UNDERSTOOD.isTrueFor(older)) {
-            return Optional.of(newer + " sends entries that crash " + older + ", again at each start");
+            return Optional.of(newer + " sends Raft entries that put " + older + " in a crash loop");
         }
         if (ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(newer)
                 && !ServerFact.DESIRED_GROUPS_RESPECTED.isTrueFor(older)) {
-            return Optional.of("streams that " + older + " leads can lose a change of their replicas without an error");
+            return Optional.of("a stream leader on " + older + " can silently drop a change of replicas");
         }
         return Optional.empty();
     }

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 /** The type of value that nats-server accepts for a setting, as listed in {@code values.txt}. */
 public enum ValueType {
     BOOLEAN("`true` or `false`, without quotes"),
-    INTEGER("a whole number, or a size such as `4KB`, without quotes or spaces"),
-    TEXT("a text in quotes"),
+    INTEGER("an integer, or a size such as `4KB`, without quotes or spaces"),
+    TEXT("a quoted string"),
     DURATION("a duration in `h`, `m`, `s` or `ms`, such as `90s`"),
     DURATION_OR_SECONDS("a duration in `h`, `m`, `s` or `ms`, such as `90s`"),
     SIZE("a size such as `64MB`, without quotes or spaces"),

@@ -50,18 +50,17 @@ public final class ExplainPages {
         var page = new TextLines();
         for (ServerFact fact : ServerFact.values()) {
             page.add(screen.wrapParagraph("", "", fact.statement() + "."));
-            page.add(screen.wrapParagraph("  versions: ", "    ", join(fact.ranges(), "; ")));
-            page.add(screen.wrapParagraph("  seen: ", "    ", fact.evidence()));
+            page.add(screen.wrapParagraph("  Versions: ", "    ", join(fact.ranges(), "; ")));
+            page.add(screen.wrapParagraph("  Evidence: ", "    ", fact.evidence()));
             String tests = join(fact.tests(), ", ");
             if (!tests.isEmpty()) {
-                page.add(screen.wrapParagraph("  relied on by tests on real servers: ", "    ", tests));
+                page.add(screen.wrapParagraph("  Tested by: ", "    ", tests));
             }
             page.add("\n");
         }
-        page.add(screen.wrapLines("Newest known releases: " + join(KnownVersions.newestOfEachMinor(), ", ") + ".\n"));
+        page.add(screen.wrapLines("Newest known versions: " + join(KnownVersions.newestOfEachMinor(), ", ") + ".\n"));
         page.add(screen.wrapParagraph("", "", Messages.format("""
-        A version after one of these is treated as the newest known release before it. A version before %s
-        is not supported.""", ServerFact.SUPPORTED.since())));
+        A later version is treated like the newest known version before it. Versions before %s are not supported.""", ServerFact.SUPPORTED.since())));
         return page.toString();
     }
 

@@ -47,7 +47,7 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
         if (group.hasOthers()) {
             String others = group.listOthers(
                     other -> other.span().line() + ":" + other.span().column(), Integer.MAX_VALUE);
-            notes.add("    the same at " + others + "\n");
+            notes.add("    also at: " + others + "\n");
         }
         return screen.wrapLines(headline) + excerpt + screen.wrapLines(notes.toString());
     }

@@ -39,12 +39,12 @@ final class AccessRules implements Rule {
         Access access = cluster.access();
         Path accounts = cluster.settingsPath().child("accounts");
         if (access.operator() != null) {
-            var operator = new Link(cluster.settingsPath().child("operator"), "the operator");
+            var operator = new Link(cluster.settingsPath().child("operator"), "operator declared here");
             accounts.forEachItem(access.accounts(), (account, path) -> {
                 if (!account.equals(account.withOnlyContexts())) {
                     diagnostics.add(Code.AC103, path, operator, """
-                            The account `%s` has settings in the topology. With an operator, these settings must come
-                            from the resolver.
+                            Account `%s` cannot have settings in the topology: in operator mode, they come from the
+                            resolver.
 
                             Keep only `name`, `system`, and users that have only a `context`.""", account.name());
                 }
@@ -56,11 +56,11 @@ final class AccessRules implements Rule {
         accounts.forEachItem(access.accounts(), (account, path) -> {
             if (account.system() && !systemAccounts.isEmpty()) {
                 diagnostics.add(Code.AC102, path.child("system"), systemAccounts.get(0), """
-                        The account `%s` is the second system account, but a cluster has one.
+                        Account `%s` is a second system account. A cluster can have only one.
 
-                        Remove `system: true` from one of them.""", account.name());
+                        Remove `system: true` from one of the two accounts.""", account.name());
             } else if (account.system()) {
-                systemAccounts.add(new Link(path.child("system"), "the first one"));
+                systemAccounts.add(new Link(path.child("system"), "first system account"));
             }
             path.child("users").forEachItem(account.users(), (user, userPath) -> {
                 if (!doubts.hasErrorWithin(userPath)) {
@@ -91,7 +91,7 @@ final class AccessRules implements Rule {
                 earlierAccounts.stream().anyMatch(a -> a.system() && !a.users().isEmpty());
         if (!hasSystemUser && !doubts.affectsEntries(accounts)) {
             diagnostics.add(Code.AC101, accounts, """
-                    No system account has a user, so nobody can watch or recover the cluster.
+                    stretchc cannot monitor or recover the cluster: no system account has a user.
 
                     Add an account with `system: true` and a user.""");
         }
@@ -106,9 +106,9 @@ final class AccessRules implements Rule {
                 "imports", !account.imports().isEmpty()));
         declared.values().removeIf(isDeclared -> !isDeclared);
         declared.keySet().forEach(name -> diagnostics.add(Code.AC109, path.child(name), """
-                nats-server has no setting `%s` for the global account `$G`.
+                The global account `$G` does not support `%s`.
 
-                Remove it, or give the clients an account of their own.""", name));
+                Remove the setting, or move these clients to a named account.""", name));
     }
 
     /** nats-server does not accept a token together with any other user (2.9 to 2.15). */
@@ -117,8 +117,8 @@ final class AccessRules implements Rule {
         path.child("users").forEachItem(account.users(), (user, userPath) -> {
             if (user.isToken() && users > 1) {
                 diagnostics.add(Code.AC109, userPath.child("password"), """
-                        The cluster has a token, a password without a user name, and other users; nats-server takes only
-                        one of the two.
+                        nats-server does not allow a token (a password without a user name) together with other
+                        users.
 
                         Give every user a name and a password, or an nkey.""");
             }
@@ -133,16 +133,16 @@ final class AccessRules implements Rule {
         UserSpec user = access.userWithoutCredentials();
         if (user != null && user.password() instanceof Password.Bcrypt) {
             diagnostics.add(Code.AC107, path, """
-                    Clients without credentials become the user `%s`, whose password is a hash; nats-server compares the
-                    hash with itself and refuses every such client.
+                    Clients without credentials will be rejected: `no_auth_user` maps them to user `%s`, whose
+                    password is a bcrypt hash.
 
-                    Name a user with an nkey (nats-server 2.10.8 or later), or give this user a password by `env` or
+                    Use an nkey user (nats-server 2.10.8 or later), or set this user's password with `env` or
                     `file`.""", user.user());
         } else if (user != null) {
             diagnostics.add(Code.AC106, path, """
-                    Anybody who reaches a client port becomes the user `%s`.
+                    Anyone who can reach a client port can connect as user `%s` without credentials.
 
-                    Give clients their own credentials and remove `no_auth_user`.""", access.noAuthUser());
+                    Give clients their own credentials, and remove `no_auth_user`.""", access.noAuthUser());
         }
     }
 
@@ -159,10 +159,10 @@ final class AccessRules implements Rule {
             diagnostics.add(Code.AC104, path, """
                     The user has %s a name %s an nkey.
 
-                    Give `user` with `password`, or `nkey`.""", hasName ? "both" : "neither", hasName ? "and" : "nor");
+                    Set either `user` and `password`, or `nkey`.""", hasName ? "both" : "neither", hasName ? "and" : "nor");
         } else if (hasName && user.password() == null && !mapsCertificatesToUsers(tls)) {
             diagnostics.add(Code.AC106, path.child("user"), """
-                    The user `%s` has no password, so anybody who gives this name is let in.
+                    Anyone can connect as user `%s`: it has no password.
 
                     Add `password` with `env`, `file` or `bcrypt`.""", user.user());
         } else if (hasNkey && user.password() != null) {
@@ -173,7 +173,7 @@ final class AccessRules implements Rule {
         }
         if (user.nkey() != null && PublicNkey.hasWrongChecksum(user.nkey())) {
             diagnostics.add(Code.AC104, path.child("nkey"), """
-                    The nkey `%s` is misspelt: its checksum does not match.
+                    The nkey `%s` is invalid: its checksum does not match.
 
                     Copy the public key again from the output of `nsc` or `nk`.""", user.nkey());
         }
@@ -197,7 +197,8 @@ final class AccessRules implements Rule {
                     Code.AC108,
                     variablePath,
                     """
-                    nats-server takes the password from the %s `%s`, not from the environment variable of the same name.
+                    The password will not be read from the environment: the %s `%s` shadows the variable of the same
+                    name.
 
                     Rename the variable, for example to `%s`.""",
                     shadowedByAccount ? "account" : "setting",
@@ -211,10 +212,9 @@ final class AccessRules implements Rule {
         boolean hasStream = stream != null;
         if (hasStream == (service != null)) {
             diagnostics.add(Code.AC104, path, """
-                    The %s names %s a stream %s a service.
+                    The %s has %s a stream %s a service.
 
-                    Give exactly one of `stream` and `service`.
-                    """, kind, hasStream ? "both" : "neither", hasStream ? "and" : "nor");
+                    Set exactly one of `stream` and `service`.""", kind, hasStream ? "both" : "neither", hasStream ? "and" : "nor");
         }
     }
 
@@ -246,11 +246,10 @@ final class AccessRules implements Rule {
             if (usesCallout && !users.isEmpty() && users.stream().noneMatch(u -> isListedIn(authUsers, u))) {
                 String userId = users.get(0).id();
                 diagnostics.add(Code.AC111, path.child("users"), """
-                        nats-server asks the authorization callout about every login of stretchc to the account `%s`.
-                        The callout service is a client of this cluster. If the cluster fails, the service may not
-                        answer, and stretchc cannot log in.
+                        stretchc may be locked out of account `%s` during an outage: its credentials are checked by
+                        the auth callout service, which depends on this cluster.
 
-                        Add `%s` to `auth_users` of `auth_callout`.""", account.name(), userId);
+                        Add `%s` to `auth_callout.auth_users`.""", account.name(), userId);
             }
         });
     }

@@ -19,11 +19,11 @@ final class AddressRules implements Rule {
 
     private static final int MAX_PORT = 65_535;
     private static final String HOST_REMEDY =
-            "Write a name such as `nats-1.us.example` or an address such as `10.1.0.5`, without scheme and port.";
+            "Use a host name such as `nats-1.us.example` or an IP address such as `10.1.0.5`, without a scheme or port.";
     private static final String LISTEN_REMEDY =
-            "Write `0.0.0.0` for all addresses, or one address of the host, without scheme and port.";
+            "Use `0.0.0.0` for all interfaces, or one IP address of the host, without a scheme or port.";
 
-    private static final String GATEWAY_REMEDY = "Write `host:port`, such as `gw.apac.example:7222`.";
+    private static final String GATEWAY_REMEDY = "Use `host:port`, such as `gw.apac.example:7222`.";
 
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
@@ -33,7 +33,7 @@ final class AddressRules implements Rule {
                 checkHost(server.listen(), server.path().child("listen"), "listen address", LISTEN_REMEDY, diagnostics);
                 if (server.monitoring().listen() != null) {
                     Path path = server.path().child("monitor_listen");
-                    checkHost(server.monitoring().listen(), path, "address of monitoring", LISTEN_REMEDY, diagnostics);
+                    checkHost(server.monitoring().listen(), path, "monitoring address", LISTEN_REMEDY, diagnostics);
                 }
             }
         }
@@ -52,7 +52,7 @@ final class AddressRules implements Rule {
                 : HOST_NAME.matcher(host).matches();
         if (!valid) {
             diagnostics.add(Code.NW104, path, """
-                    The %s `%s` is neither a host name nor an address.
+                    The %s `%s` is not a valid host name or IP address.
 
                     %s""", label, host, remedy);
         }
@@ -62,7 +62,7 @@ final class AddressRules implements Rule {
         var matcher = HOST_AND_PORT.matcher(address);
         if (!matcher.matches() || !isValidPort(Integer.parseInt(matcher.group(2)))) {
             diagnostics.add(Code.NW104, path, """
-                    The address `%s` is not `host:port`.
+                    The gateway address `%s` is not in the form `host:port`.
 
                     %s""", address, GATEWAY_REMEDY);
         } else {

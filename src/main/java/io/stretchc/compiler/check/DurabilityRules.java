@@ -30,21 +30,20 @@ final class DurabilityRules implements Rule {
         }
         String allServers = withDefault == 1 ? "the only server" : "all " + withDefault + " servers";
         String servers = (withDefault == voters ? allServers : withDefault + " of " + voters + " servers")
-                + (isBackbone ? "" : " of the leaf cluster " + Messages.quote(cluster.name()));
+                + (isBackbone ? "" : " of leaf cluster " + Messages.quote(cluster.name()));
         var version = cluster.version();
         boolean settable = version == null || ServerFact.SYNC_INTERVAL.isTrueFor(version);
         String interval = settable ? "2 minutes" : "1 minute";
         Path path = !isBackbone || diagnostics.document().has("defaults")
                 ? base.child("defaults").child("sync_interval")
                 : Path.ROOT.child("sites");
-        String failureDomain = isBackbone ? "a site" : "it";
+        String failureDomain = isBackbone ? "a site" : "the cluster";
         String remedy = settable
-                ? "Set `sync_interval: always`, or a short interval, in `defaults`"
-                : "Upgrade to nats-server 2.10 or later, since " + version + " cannot change the interval";
+                ? "Set `defaults.sync_interval` to `always` or a short interval"
+                : "Upgrade to nats-server 2.10 or later (" + version + " has no `sync_interval`)";
         diagnostics.add(Code.DU101, path, """
-                `sync_interval` has its default of %s on %s: if %s loses power, up to %s of acknowledged messages may be
-                missing from all replicas.
+                Up to %s of acknowledged messages can be lost if %s loses power: `sync_interval` is not set on %s.
 
-                %s; or accept DU101 and give the reason.""", interval, servers, failureDomain, interval, remedy);
+                %s, or add DU101 to `accept`.""", interval, failureDomain, servers, remedy);
     }
 }

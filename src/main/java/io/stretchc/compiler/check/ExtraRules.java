@@ -254,11 +254,11 @@ record ExtraRules(
                     ? NameSuggester.findClosest(name, KnownSettings.names(block, declared))
                             .map(near -> "Did you mean " + Messages.quote(near) + "?")
                             .orElse("Remove it.")
-                    : "Remove it, or run " + since + ".";
-            String availability = since.isEmpty() ? "" : "; " + since + " has it";
+                    : "Remove it, or upgrade to " + since + ".";
+            String availability = since.isEmpty() ? "" : ", which was added in " + since;
             diagnostics.add(
                     Code.TP107, path.child(entry.name()).key(), """
-                    nats-server %s has no setting `%s` and would not start%s.
+                    nats-server %s will not start: it does not support the setting `%s`%s.
 
                     %s""", declared, displayName, availability, remedy);
         }
@@ -277,9 +277,9 @@ record ExtraRules(
                     .filter(type -> !type.accepts(entry.value()))
                     .ifPresent(type -> diagnostics.add(
                             Code.TP109, path.child(entry.name()), """
-                            nats-server would not start with this value of `%s`.
+                            nats-server will not start: the value of `%s` is invalid.
 
-                            Write %s.""", entry.name(), type.description()));
+                            Use %s.""", entry.name(), type.description()));
         }
     }
 
@@ -287,10 +287,9 @@ record ExtraRules(
     private void checkGeneratedBlock(String block, Setting.Entry entry, Path path) {
         if (!(entry.value() instanceof Setting.Block inner) || !entry.name().equals(block)) {
             diagnostics.add(Code.TP108, path.key(), """
-                    The extra setting `%s` would replace the generated block `%s`.
+                    `%s` in `extra` would replace the generated `%s` block.
 
-                    Write it as a mapping named `%s`; its settings are added to the generated block.
-                    """, entry.name(), block, block);
+                    Write it as a mapping named `%s`, so that it is merged into the generated block.""", entry.name(), block, block);
             return;
         }
         boolean isLeafnodes = block.equals("leafnodes");
@@ -314,9 +313,9 @@ record ExtraRules(
 
     private void reportCollision(String name, Path path) {
         diagnostics.add(Code.TP108, path.key(), """
-                The extra setting `%s` is already generated.
+                `%s` in `extra` conflicts with a setting that stretchc generates.
 
-                Remove it; the topology has a key of its own for this setting.""", name);
+                Remove it, and use the topology key for this setting. `stretchc explain TP108` lists these keys.""", name);
     }
 
     private void checkSyntax(Setting value, Path path) {
@@ -327,7 +326,7 @@ record ExtraRules(
         } else if (value instanceof Setting.Variable variable
                 && !VARIABLE_NAME.matcher(variable.name()).matches()) {
             diagnostics.add(Code.TP109, path.child("env"), """
-                    `%s` is not a possible name of an environment variable.
+                    `%s` is not a valid environment variable name.
 
                     Use letters, digits and `_`, and do not start with a digit.""", variable.name());
         } else if (value instanceof Setting.Block block) {
@@ -342,9 +341,9 @@ record ExtraRules(
             for (Setting.Entry mapping : mappings.entries()) {
                 if (mapping.name().indexOf('"') >= 0 || mapping.name().chars().anyMatch(Character::isISOControl)) {
                     diagnostics.add(Code.TP109, path.child(mapping.name()).key(), """
-                            nats-server cannot read the subject `%s`.
+                            nats-server cannot parse the subject `%s`.
 
-                            Remove the quote or the control character.""", mapping.name());
+                            Remove the quote or control character.""", mapping.name());
                 }
                 checkSyntax(mapping.value(), path.child(mapping.name()));
             }
@@ -354,24 +353,23 @@ record ExtraRules(
         boolean includesFile = entry.name().equals(INCLUDE) && entry.value() instanceof Setting.Text;
         if (!SETTING_NAME.matcher(entry.name()).matches() || (name.equals(INCLUDE) && !includesFile)) {
             diagnostics.add(Code.TP109, path.key(), """
-                    The name `%s` is not a valid name for a setting of nats-server.
+                    `%s` is not a valid name for a nats-server setting.
 
-                    Use letters, digits and `_`; `include` takes the path of a file.""", entry.name());
+                    Use letters, digits and `_`. `include` takes a file path.""", entry.name());
         } else if (!seenNames.add(name)) {
             diagnostics.add(Code.TP108, path.key(), """
-                    The setting `%s` appears twice; nats-server does not distinguish upper and lower case.
+                    The setting `%s` appears twice. Setting names are case-insensitive in nats-server.
 
-                    Keep one of the two.""", entry.name());
+                    Remove one of the two.""", entry.name());
         }
         boolean isPlainText = entry.value() instanceof Setting.Text text
                 ? !Secrets.isPublicValue(entry.name(), text.value())
                 : entry.value() instanceof Setting.Literal;
         if (isPlainText && Secrets.isSecretKey(entry.name())) {
             diagnostics.add(Code.AC105, path, """
-                    The extra setting `%s` holds a secret in plain text.
+                    `%s` in `extra` contains a plaintext secret.
 
-                    Write `%s`, which refers to an environment variable of the server.
-                    """, entry.name(), entry.name() + ": { env: NAME }");
+                    Use `%s` to read it from an environment variable of the server.""", entry.name(), entry.name() + ": { env: NAME }");
         }
         checkSyntax(entry.value(), path);
     }
@@ -384,9 +382,9 @@ record ExtraRules(
         boolean exponent = text.matches("-?[0-9.]+[eE].*");
         if (exponent || (text.matches("-?[0-9]+") && new BigInteger(text).bitLength() > 63)) {
             diagnostics.add(Code.TP109, path, """
-                    nats-server cannot read the number `%s`: its numbers have no exponents and at most 64 bits.
+                    nats-server cannot parse the number `%s`: it supports no exponents and at most 64 bits.
 
-                    Write out all digits, or quote the value if it is text.""", text);
+                    Write out all digits, or quote the value if it is a string.""", text);
         }
     }
 
@@ -395,10 +393,10 @@ record ExtraRules(
         for (ServerModel server : cluster.servers()) {
             if (!cluster.hasRoutePort() && server.extra().get("cluster") != null) {
                 diagnostics.add(Code.TP108, server.path().child("extra").child("cluster"), """
-                        The server `%s` has extra cluster settings, but it is the only server and so runs outside a
-                        cluster.
+                        `extra.cluster` cannot be used on server `%s`: it is the only server, so it runs without
+                        clustering.
 
-                        Remove the extra settings, or add servers.""", server.name());
+                        Remove `extra.cluster`, or add servers.""", server.name());
             }
         }
     }
@@ -413,10 +411,11 @@ record ExtraRules(
                                 !first.equals(RouteAuthorization.of(s)) || RouteAuthorization.routesVariable(s) == null)
                         .findFirst())
                 .ifPresent(server -> diagnostics.add(Code.TP109, server.path(), """
-                        The routes of `%s` cannot log in to the other servers, so it never joins the cluster.
+                        Server `%s` cannot join the cluster: route authorization must be the same on all servers,
+                        with the password in an environment variable.
 
-                        Write `cluster: { authorization: { user: NAME, password: { env: VARIABLE } } }` into
-                        `defaults.extra`, for all servers.""", server.name()));
+                        Set `cluster: { authorization: { user: NAME, password: { env: VARIABLE } } }` in
+                        `defaults.extra`.""", server.name()));
     }
 
     /**
@@ -437,12 +436,11 @@ record ExtraRules(
                 ? defaultsPath
                 : withoutPort.get(0).path();
         List<ServerName> names = withoutPort.stream().map(ServerModel::name).toList();
-        String cause =
-                gatewayUndeclared ? "the topology declares no gateway" : "no " + port + " port is declared there";
-        String remedy = gatewayUndeclared ? "Declare `gateway`" : "Add `ports." + port + "` there";
+        String cause = gatewayUndeclared ? "the topology declares no gateway" : "no " + port + " port is declared";
+        String remedy = gatewayUndeclared ? "Declare `gateway`" : "Add `ports." + port + "`";
         diagnostics.add(Code.TP108, path.child("extra").child(block), """
-                Extra settings for `%s` are given on %s, but %s.
+                `extra.%s` cannot be used on %s: %s.
 
-                %s, or remove the extra settings.""", block, names, cause, remedy);
+                %s, or remove these settings.""", block, names, cause, remedy);
     }
 }

@@ -54,7 +54,7 @@ final class FallbackRules implements Rule {
                 cycle.add(name);
                 Path path = Path.ROOT.child("placements").at(source.placements().indexOf(next));
                 diagnostics.add(Code.PL109, path.child("fallbacks"), """
-                        The fallbacks of `%s` lead back to it: %s.
+                        The fallbacks of placement `%s` form a cycle: %s.
 
                         Remove one of these fallbacks.""", name, cycle);
             }
@@ -76,9 +76,9 @@ final class FallbackRules implements Rule {
                         .filter(f -> !name.equals(placement.name()) && Tag.areEquivalent(f.tags(), placement.tags()));
                 if (withSameTags.isPresent()) {
                     diagnostics.add(Code.PL114, namePath, """
-                            The fallback `%s` of `%s` asks for the same tags, %s, so it has the same servers.
+                            Fallback `%s` of placement `%s` adds no servers: it has the same tags (%s).
 
-                            Remove it, or name a placement with other tags.""", name, placement.name(), placement.tags());
+                            Remove the fallback, or use a placement with different tags.""", name, placement.name(), placement.tags());
                 }
             });
             int replicas = source.streams().stream()
@@ -112,11 +112,11 @@ final class FallbackRules implements Rule {
                     .toList();
             if (!lost.isEmpty()) {
                 diagnostics.add(Code.PL115, path, """
-                        If %s [is|(any of them) is] lost, no fallback of `%s` gives its streams with %s replicas another
-                        server without using fewer sites: they stay with %s.
+                        No fallback of placement `%s` can replace %s. If [that server|one of these servers] is lost,
+                        its streams stay at %s/%s replicas.
 
-                        Name a fallback that has a spare server in the same site, or enough servers for all replicas in
-                        as many sites.""", lost, placement.name(), replicas, replicas - 1);
+                        Add a fallback with a spare server in the same site, or with enough servers to keep all
+                        replicas in as many sites as before.""", placement.name(), lost, replicas - 1, replicas);
             }
         }
 
@@ -128,13 +128,13 @@ final class FallbackRules implements Rule {
             boolean spare = fallbackServers.matching().stream().anyMatch(this::canTakeTemporaryTags);
             if (count < replicas && !spare && !Tag.areEquivalent(fallback.tags(), tags)) {
                 int index = topology.source().placements().indexOf(fallback);
-                var link = new Link(Path.ROOT.child("placements").at(index), "the fallback");
+                var link = new Link(Path.ROOT.child("placements").at(index), "fallback declared here");
                 diagnostics.add(Code.PL113, path, link, """
-                        The fallback `%s` of `%s` has %s [server|servers] with distinct unique tags where %s are needed
-                        for all replicas, and none of its servers can be lent %s.
+                        Fallback `%s` of placement `%s` can never be used: it has %s [server|servers] with distinct
+                        unique tags for %s replicas, and none of its servers can take %s as [a temporary
+                        tag|temporary tags].
 
-                        Give its tags to more servers, or remove the fallback.
-                        """, fallback.name(), placement.name(), count, replicas, tags);
+                        Add the fallback's tags to more servers, or remove the fallback.""", fallback.name(), placement.name(), count, replicas, tags);
             }
         }
 

@@ -25,10 +25,10 @@ final class LameDuckRules implements Rule {
                 .filter(LameDuckRules::hasInvalidDurations)
                 .findFirst()
                 .ifPresent(server -> diagnostics.add(Code.TP109, server.path(), """
-                        The server `%s` would not start: `lame_duck_duration` (default 2m) must be at least 30s, and longer
-                        than `lame_duck_grace_period` (default 10s).
+                        Server `%s` will not start: `lame_duck_duration` (default 2m) must be at least 30s, and
+                        longer than `lame_duck_grace_period` (default 10s).
 
-                        Change these settings in `extra`.""", server.name()));
+                        Correct these settings in `extra`.""", server.name()));
     }
 
     private static boolean hasInvalidDurations(ServerModel server) {

@@ -34,33 +34,31 @@ final class LeafRules implements Rule {
                 && source.access().accounts().stream().noneMatch(AccountSpec::system)
                 && !topology.doubts().affectsEntries(Path.ROOT.child("accounts"))) {
             diagnostics.add(Code.AC110, Path.ROOT.child("accounts"), """
-                    The servers have a leaf port and a gateway, but there is no system account: none of them starts.
+                    The servers will not start: a leaf port together with a gateway requires a system account.
 
                     Add an account with `system: true` and a user.""");
         }
         if (hasLeafPort && source.leafAccount() != null && !requiresCredentials && !operatorMode) {
             diagnostics.add(Code.AC106, Path.ROOT.child("leaf_listener").child("account"), """
-                    Anybody who reaches a leaf port joins the account `%s`.
+                    Anyone who can reach a leaf port can join account `%s` without credentials.
 
-                    Give the remotes of the leaf clusters an `nkey_file` and remove `leaf_listener.account`.
-                    """, source.leafAccount());
+                    Set `nkey_file` on the remotes of the leaf clusters, and remove `leaf_listener.account`.""", source.leafAccount());
         }
         checkDomain(topology, diagnostics);
         for (ClusterModel leaf : topology.leafClusters()) {
             leaf.path().child("remotes").forEachItem(leaf.remotes(), (remote, path) -> {
                 if (operatorMode && remote.credsFile() == null) {
                     diagnostics.add(Code.NW106, path, """
-                            The backbone takes its accounts from an operator and refuses the leaf cluster `%s`, whose
-                            remote has no credentials file.
+                            Leaf cluster `%s` cannot connect: the main cluster is in operator mode, and this remote
+                            has no credentials file.
 
-                            Give the remote a `creds_file` with a user of an account of the operator.""", leaf.name());
+                            Set `creds_file` to the credentials of a user in one of the operator's accounts.""", leaf.name());
                 } else if (!operatorMode && remote.nkeyFile() == null && requiresCredentials) {
                     diagnostics.add(Code.NW106, path, """
-                            nats-server %s refuses leaf nodes that do not log in as a user of the backbone, and the leaf
-                            cluster `%s` has no nkey.
+                            Leaf cluster `%s` cannot connect: nats-server %s rejects leaf nodes without credentials.
 
-                            Give the remote an `nkey_file`, and add a user with that nkey to an account of the backbone.
-                            """, backbone.version(), leaf.name());
+                            Set `nkey_file` on this remote, and add a user with that nkey to an account of the main
+                            cluster.""", leaf.name(), backbone.version());
                 } else if (source.leafAccount() == null) {
                     checkRemoteAccount(leaf, remote, source.access(), path, diagnostics);
                 }
@@ -81,9 +79,9 @@ final class LeafRules implements Rule {
         if (backbone.domain() == null && !backbone.voters().isEmpty() && !leafNames.isEmpty()) {
             String clusters = leafNames.size() == 1 ? "cluster " : "clusters ";
             diagnostics.add(Code.NW107, Path.ROOT.child("cluster"), """
-                    The backbone has no JetStream domain, so clients in the leaf %s%s cannot address its JetStream.
+                    Clients in leaf %s%s cannot use the JetStream of the main cluster: it has no JetStream domain.
 
-                    Add `cluster.domain`, such as `hub`.""", clusters, leafNames);
+                    Set `cluster.domain`, for example to `hub`.""", clusters, leafNames);
         }
     }
 
@@ -104,11 +102,11 @@ final class LeafRules implements Rule {
                 && backbone.operator() == null
                 && !backbone.accounts().isEmpty()) {
             diagnostics.add(Code.NW107, path, """
-                    The leaf cluster `%s` does not log in, so the backbone puts it into its global account `$G`, not
-                    into `%s`: neither side sees the other's messages.
+                    Leaf cluster `%s` will not exchange messages with account `%s`: it connects without credentials,
+                    so it joins the global account `$G`.
 
-                    Give the remote an `nkey_file`, and add a user with that nkey to the account `%s` of the backbone.
-                    """, leaf.name(), remote.account(), remote.account());
+                    Set `nkey_file` on this remote, and add a user with that nkey to account `%s` of the main
+                    cluster.""", leaf.name(), remote.account(), remote.account());
         }
     }
 
@@ -120,12 +118,12 @@ final class LeafRules implements Rule {
             String remedy = backboneUsesTls
                     ? "Add `tls: true` here, and `tls.leaf` to the leaf cluster."
                     : "Add `tls.leaf` to the topology, or remove `tls: true` here.";
-            var link = new Link(Path.ROOT.child("tls"), "TLS of the backbone");
+            var link = new Link(Path.ROOT.child("tls"), "TLS settings of the main cluster");
             String mismatch = remote.tls()
-                    ? "with TLS, but the backbone listens without"
-                    : "without TLS, but the backbone listens with";
+                    ? "it uses TLS, but the leaf port of the main cluster does not"
+                    : "the leaf port of the main cluster requires TLS";
             diagnostics.add(Code.NW106, path, link, """
-                    The leaf cluster `%s` connects %s it.
+                    Leaf cluster `%s` cannot connect: %s.
 
                     %s""", leaf.name(), mismatch, remedy);
         }

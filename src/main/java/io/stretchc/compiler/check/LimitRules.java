@@ -29,10 +29,9 @@ final class LimitRules implements Rule {
                 ServerModel server = invalid.get();
                 Path path = server.path().child("limits").child("max_payload");
                 diagnostics.add(Code.TP115, path, """
-                    The server `%s` does not start: its `max_payload` of %s bytes is above its `max_pending` of %s.
+                    Server `%s` will not start: `max_payload` (%s bytes) exceeds `max_pending` (%s bytes).
 
-                    Set `max_pending` to at least ten times `max_payload`, so that several messages fit.
-                    """, server.name(), maxPayload(server), maxPending(server));
+                    Set `max_pending` to at least ten times `max_payload`.""", server.name(), maxPayload(server), maxPending(server));
             }
         }
     }

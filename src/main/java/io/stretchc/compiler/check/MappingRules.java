@@ -52,33 +52,33 @@ record MappingRules(ServerVersion version, Diagnostics diagnostics) {
             if (!SubjectRules.isValidSubject(mapping.subject())
                     || mapping.subject().indexOf('"') >= 0) {
                 diagnostics.add(Code.ST102, path.at(i).child("subject"), """
-                        The subject `%s` cannot be mapped.
+                        The mapping subject `%s` is not valid.
 
-                        Join tokens with dots, without spaces or quotes; `*` is a whole token and `>` is the last token.
-                        """, mapping.subject());
+                        Separate tokens with dots, without spaces or quotes. `*` must be a complete token, and `>`
+                        the last one.""", mapping.subject());
                 continue;
             }
             String error = findDestinationError(mapping);
             if (error != null) {
                 diagnostics.add(Code.ST102, path.at(i).child("to"), """
-                        The subject `%s` cannot be mapped to `%s`: %s.
+                        Subject `%s` cannot be mapped to `%s`: %s.
 
-                        Write `{{wildcard(1)}}` for the token at the first `*`, and end both with `>` or neither.
-                        """, mapping.subject(), mapping.to(), error);
+                        Use `{{wildcard(1)}}` for the token that matches the first `*`. End both subjects with `>`,
+                        or neither.""", mapping.subject(), mapping.to(), error);
             }
             String subjectAndSite = mapping.subject() + " " + mapping.site();
             int sum = weights.merge(
                     subjectAndSite + (perCluster ? " " + mapping.cluster() : ""), mapping.weight(), Integer::sum);
             if (sum > FULL_WEIGHT && sum - mapping.weight() <= FULL_WEIGHT) {
                 diagnostics.add(Code.ST102, path.at(i).child("weight"), """
-                        The weights of the mappings of `%s` add up to %s.
+                        The mapping weights for subject `%s` add up to %s.
 
-                        Give each mapping a `weight`, with a sum of 100 or less.""", mapping.subject(), sum);
+                        Set `weight` on each mapping so that the total is at most 100.""", mapping.subject(), sum);
             } else if (!destinations.add(List.of(subjectAndSite, mapping.to()))) {
                 diagnostics.add(Code.ST102, path.at(i).child("to"), """
-                        The subject `%s` is mapped to `%s` twice.
+                        Subject `%s` is mapped to `%s` twice.
 
-                        Keep one of the two.""", mapping.subject(), mapping.to());
+                        Remove one of the two mappings.""", mapping.subject(), mapping.to());
             }
         }
     }
@@ -89,10 +89,10 @@ record MappingRules(ServerVersion version, Diagnostics diagnostics) {
         List<String> to = List.of(mapping.to().split("\\.", -1));
         long wildcards = from.stream().filter("*"::equals).count();
         if (to.contains("*")) {
-            return "no message can have a subject with `*`";
+            return "the destination cannot contain `*`";
         }
         if (!SubjectRules.isValidSubject(FUNCTION.matcher(mapping.to()).replaceAll("x"))) {
-            return "this is not a valid subject";
+            return "the destination is not a valid subject";
         }
         if (from.contains(">") != to.contains(">")) {
             return "only one of them ends with `>`";
@@ -104,7 +104,7 @@ record MappingRules(ServerVersion version, Diagnostics diagnostics) {
             if (function.matches()) {
                 String name = function.group(1).toLowerCase(Locale.ROOT);
                 if (!KnownSettings.has("mapping", name, version)) {
-                    return "nats-server " + version + " has no function " + Messages.quote(name);
+                    return "nats-server " + version + " has no mapping function " + Messages.quote(name);
                 }
                 used.addAll(referencedWildcards(name, function.group(2)));
             } else if (index.matches()) {
@@ -112,11 +112,11 @@ record MappingRules(ServerVersion version, Diagnostics diagnostics) {
             }
         }
         if (!used.isEmpty() && used.last() > wildcards) {
-            return "there is no `*` number " + used.last();
+            return "the subject has no wildcard number " + used.last();
         }
         // The versions without mappings per cluster also require every wildcard to be used.
         if (!ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version) && used.size() < wildcards) {
-            return "nats-server " + version + " wants each `*` to be used";
+            return "nats-server " + version + " requires the destination to use every `*`";
         }
         return null;
     }

@@ -34,7 +34,7 @@ final class NameRules implements Rule {
         Topology source = topology.source();
         var clusters = new NameRegistry(diagnostics, "cluster", SERVER_NAME, DOTTED_NAME_REMEDY);
         var domains = new NameRegistry(
-                diagnostics, "domain", DOMAIN_NAME, PLAIN_NAME_REMEDY + " A domain is one token of a subject.");
+                diagnostics, "domain", DOMAIN_NAME, PLAIN_NAME_REMEDY + " A domain must be a single subject token.");
         for (ClusterModel cluster : topology.clusters()) {
             clusters.register(Code.TP110, cluster.name(), cluster.path().child("name"));
             domains.register(Code.TP110, cluster.domain(), cluster.path().child("domain"));
@@ -57,13 +57,13 @@ final class NameRules implements Rule {
         Path.ROOT.child("placements").forEachItem(source.placements(), (placement, path) -> {
             placements.register(Code.TP101, placement.name().text(), path.child("name"));
         });
-        String streamRemedy = "Use letters, digits, `_` and `-`; a stream's name is one token of its API subjects.";
+        String streamRemedy = "Use letters, digits, `_` and `-`. A stream name must be a single subject token.";
         var streams = new NameRegistry(diagnostics, "stream", STREAM_NAME, streamRemedy);
         Path.ROOT.child("streams").forEachItem(source.streams(), (stream, path) -> {
             String name = stream.name().text();
             streams.checkSyntax(name, path.child("name"));
             String message = Messages.format("""
-                    The stream `%s` of account `%s` is declared twice.""", name, stream.account());
+                    Stream `%s` is declared twice.""", StreamLabel.of(stream));
             streams.registerUnique(Code.TP101, stream.account() + " " + name, path.child("name"), message);
         });
     }
@@ -79,31 +79,30 @@ final class NameRules implements Rule {
             boolean isNew = server.role() != Role.REPLACEMENT
                     ? names.register(Code.TP101, name, path)
                     : names.registerUnique(Code.TP101, name, path, Messages.format("""
-                            The name `%s`, which a replacement of this server would have, belongs to another server.
-                            """, name));
+                            The replacement for this server would be named `%s`, but another server already has that
+                            name.""", name));
             if (!isNew || name.isEmpty()) {
                 continue;
             }
             String peerId = server.name().peerId();
             ServerModel samePeerId = byPeerId.putIfAbsent(peerId, server);
             if (samePeerId != null) {
-                var other = new Link(samePeerId.path().child("name"), "the other server");
+                var other = new Link(samePeerId.path().child("name"), "other server");
                 diagnostics.add(Code.TP104, path, other, """
-                        The servers `%s` and `%s` have the same peer id `%s`, so the meta group would count them as one
-                        member.
+                        Servers `%s` and `%s` would count as one peer: both names hash to peer ID `%s`.
 
-                        Rename one of them; any change gives another id.""", samePeerId.name(), name, peerId);
+                        Rename one of the two servers.""", samePeerId.name(), name, peerId);
             }
             ServerModel sameButForCase = byLowerCaseName.putIfAbsent(name.toLowerCase(Locale.ROOT), server);
             if (sameButForCase != null) {
                 String consequence = cluster.uniqueTag().generated()
-                        ? "so their generated unique tags are equal"
-                        : "which some file systems and most people overlook";
-                var other = new Link(sameButForCase.path().child("name"), "the other server");
+                        ? "so they get the same unique tag"
+                        : "so their files collide on case-insensitive file systems";
+                var other = new Link(sameButForCase.path().child("name"), "other server");
                 diagnostics.add(Code.TP103, path, other, """
                         The server names `%s` and `%s` differ only in case, %s.
 
-                        Rename one of them.""", sameButForCase.name(), name, consequence);
+                        Rename one of the two servers.""", sameButForCase.name(), name, consequence);
             }
         }
     }
@@ -120,7 +119,7 @@ final class NameRules implements Rule {
             }
             if (name.contains(".")) {
                 diagnostics.add(Code.TP103, path, """
-                        The account name `%s` contains a dot, but an account name is a single token of system subjects.
+                        The account name `%s` contains a dot, which breaks the system subjects that include it.
 
                         Use `_` or `-` instead.""", name);
             }
@@ -167,7 +166,7 @@ final class NameRules implements Rule {
                 diagnostics.add(
                         code,
                         path,
-                        new Link(firstDeclaration, "declared here first"),
+                        new Link(firstDeclaration, "first declaration"),
                         "%s\n\nRename one of the two.",
                         message);
             }

@@ -73,17 +73,17 @@ final class PlacementRules implements Rule {
             int surviving = stream.replicas() - candidates.maxReplicasIn(site.name());
             boolean odd = stream.replicas() % 2 == 1; // An even number of replicas is reported as PL110.
             if (odd && surviving > 0 && surviving <= stream.replicas() / 2) {
-                withoutQuorum.add(Messages.quote(stream.name()) + " keeps " + surviving + " of " + stream.replicas()
-                        + " replicas");
+                withoutQuorum.add(Messages.quote(StreamLabel.of(stream)) + " (" + surviving + "/" + stream.replicas()
+                        + " replicas left)");
             }
         }
         if (!withoutQuorum.isEmpty() && source.sites().size() > 1) {
             String examples = Messages.joinAbbreviated(withoutQuorum, MAX_STREAMS_NAMED, MAX_STREAMS_NAMED);
             diagnostics.add(Code.PL116, path.child("name"), """
-                    The loss of site `%s` can stop %s [stream|streams]: %s.
+                    If site `%s` is lost, %s [stream|streams] can lose quorum: %s.
 
-                    Place the streams so that no site can hold half of their replicas. This needs three sites. With two
-                    sites, accept PL116 and give the reason.""", site.name(), withoutQuorum.size(), examples);
+                    Spread the replicas over three sites, so that no site holds a majority. With only two sites, add
+                    PL116 to `accept`.""", site.name(), withoutQuorum.size(), examples);
         }
     }
 
@@ -94,22 +94,24 @@ final class PlacementRules implements Rule {
                 List<String> values = PlacementCandidates.uniqueValues(server, prefix);
                 if (server.votes() && values.isEmpty() && !server.hasSchemaErrors()) {
                     String effect = cluster.isStandalone()
-                            ? ". It runs alone, where unique tags do nothing"
-                            : ", so no stream is ever placed on it";
+                            ? ". This has no effect while it is the only server"
+                            : ", so it will never host a stream";
                     diagnostics.add(Code.PL101, server.path(), """
-                            The server `%s` has no tag that starts with `%s`%s.
+                            Server `%s` has no tag with the unique prefix `%s`%s.
 
-                            Add such a tag, or have it generated with `unique_value: server_name`.""", server.name(), prefix, effect);
+                            Add such a tag, or generate it with `unique_value: server_name`.""", server.name(), prefix, effect);
                 } else if (values.size() > 1) {
-                    String hint =
-                            cluster.uniqueTag().generated() ? "; with `unique_value: tags`, none is generated" : "";
+                    String hint = cluster.uniqueTag().generated()
+                            ? ". Set `unique_value: tags` to turn off the generated tag"
+                            : "";
                     diagnostics.add(
                             Code.PL112,
                             server.path().child("tags"),
                             """
-                            The server `%s` has %s tags that start with `%s`: %s.
+                            Server `%s` has %s tags with the unique prefix `%s`: %s. nats-server uses only the
+                            first.
 
-                            Keep one of them%s.""",
+                            Keep only one%s.""",
                             server.name(),
                             values.size(),
                             prefix,
@@ -130,17 +132,17 @@ final class PlacementRules implements Rule {
         path.child("tags").forEachItem(placement.tags(), (tag, tagPath) -> {
             if (Tag.disablesUniqueness(tag, prefix)) {
                 diagnostics.add(Code.PL102, tagPath, """
-                        The placement tag `%s` starts with the unique prefix `%s`, which silently disables the unique
-                        tag for its streams.
+                        Replicas in this placement can share a unique tag: the placement tag `%s` has the unique
+                        prefix `%s`, which turns the check off.
 
-                        Use another tag for the placement, or choose another unique prefix.""", tag, prefix);
+                        Use a different tag for the placement, or a different unique prefix.""", tag, prefix);
             }
         });
         if (candidates.matching().isEmpty()) {
             diagnostics.add(Code.PL105, path.child("tags"), """
-                    No JetStream server has all tags of the placement `%s`: %s.
+                    No JetStream server matches placement `%s`, which requires %s.
 
-                    Give the tags to servers, or correct the placement.""", placement.name(), placement.tags());
+                    Add these tags to servers, or correct the placement.""", placement.name(), placement.tags());
         }
         boolean siteExists = topology.source().site(placement.preferredSite()).isPresent();
         if (placement.preferredSite() != null
@@ -151,7 +153,7 @@ final class PlacementRules implements Rule {
                     Code.PL111,
                     path.child("preferred_site"),
                     """
-                    No server that matches the placement `%s` is in its preferred site `%s`.
+                    Placement `%s` has no server in its preferred site `%s`, so its leaders can never be there.
 
                     Set `preferred_site` to one of %s.""",
                     placement.name(),
@@ -165,34 +167,35 @@ final class PlacementRules implements Rule {
         Path replicasPath = path.child("replicas");
         int matching = candidates.matching().size();
         String ofPlacement = stream.placement() == null ? "" : " of placement " + Messages.quote(stream.placement());
+        String label = StreamLabel.of(stream);
         if (stream.replicas() > 1 && stream.replicas() % 2 == 0) {
             diagnostics.add(Code.PL110, replicasPath, """
-                    The stream `%s` has %s replicas, but survives no more losses than with %s.
+                    Stream `%s` has %s replicas, which tolerate no more failures than %s.
 
-                    Use an odd number of replicas.""", stream.name(), stream.replicas(), stream.replicas() - 1);
+                    Use an odd number of replicas.""", label, stream.replicas(), stream.replicas() - 1);
         }
         if (matching == 0) {
             if (stream.placement() == null) {
                 diagnostics.add(Code.PL105, path, """
-                        No server can take the stream `%s`.
+                        Stream `%s` cannot be placed: the cluster has no JetStream server that can host it.
 
-                        Declare JetStream servers.""", stream.name());
+                        Add JetStream servers.""", label);
             }
             return;
         }
         Link link = placementLink(stream.placement(), source);
         if (matching < stream.replicas()) {
             String shortage = describeShortage(stream, matching);
-            String remedy = stream.placement() == null ? "Declare more servers" : "Give the tags to more servers";
+            String remedy = stream.placement() == null ? "Add servers" : "Add the tags to more servers";
             diagnostics.add(
                     Code.PL103,
                     replicasPath,
                     link,
                     """
-                    The stream `%s` wants %s replicas, but %s: %s.
+                    Stream `%s` cannot be placed: it needs %s replicas, but %s (%s).
 
-                    %s, or ask for fewer replicas.""",
-                    stream.name(),
+                    %s, or reduce `replicas`.""",
+                    label,
                     stream.replicas(),
                     shortage,
                     candidates.serverNames(),
@@ -206,12 +209,11 @@ final class PlacementRules implements Rule {
                     replicasPath,
                     link,
                     """
-                    The stream `%s` wants %s replicas, but the %s matching servers%s have only %s distinct values of
-                    `%s`.
+                    Stream `%s` cannot be placed: it needs %s replicas, but the %s matching servers%s have only %s
+                    distinct [value|values] of the unique tag `%s`.
 
-                    Give the tags to servers with other unique tags, or ask for fewer replicas.
-                    """,
-                    stream.name(),
+                    Add servers with other values of the unique tag to the placement, or reduce `replicas`.""",
+                    label,
                     stream.replicas(),
                     matching,
                     ofPlacement,
@@ -227,8 +229,7 @@ final class PlacementRules implements Rule {
         if (stream.placement() == null) {
             return (matching == 1 ? "there is " : "there are ") + servers;
         }
-        return servers + (matching == 1 ? " has" : " have") + " the tags of placement "
-                + Messages.quote(stream.placement());
+        return servers + (matching == 1 ? " matches" : " match") + " placement " + Messages.quote(stream.placement());
     }
 
     /** Reports a stream whose replicas are, or may end up, all in one site. */
@@ -245,19 +246,19 @@ final class PlacementRules implements Rule {
         }
         if (stream.replicas() == 1) {
             diagnostics.add(Code.PL106, path.child("replicas"), """
-                    The stream `%s` has one replica and is lost with the site that holds it.
+                    Stream `%s` is lost if its site is lost: it has only one replica.
 
-                    Use 3 replicas across sites, mirror it, or back it up.""", stream.name());
+                    Use 3 replicas across sites, or protect the stream with a mirror or backups.""", StreamLabel.of(stream));
         } else if (!candidates.hasDoubtfulServer() && candidates.sites().size() == 1) {
             diagnostics.add(
                     Code.PL106,
                     placementPath,
                     link,
                     """
-                    The stream `%s` lies within the site `%s` and is lost with it.
+                    Stream `%s` is lost if site `%s` is lost: all its replicas are in that site.
 
-                    Place it across sites, mirror it into another, or back it up.""",
-                    stream.name(),
+                    Place it across sites, or protect it with a mirror in another site or with backups.""",
+                    StreamLabel.of(stream),
                     candidates.sites().get(0));
         } else if (!candidates.hasDoubtfulServer()) {
             int minority = stream.replicas() / 2;
@@ -271,11 +272,11 @@ final class PlacementRules implements Rule {
                                 placementPath,
                                 link,
                                 """
-                        The stream `%s` may end up within the site `%s`, where %s servers match, and be lost with it.
+                        Stream `%s` can be lost with site `%s`: %s servers there match its placement, enough for all
+                        replicas.
 
-                        Tag %s servers in one site and %s in another, and place the stream by that tag.
-                        """,
-                                stream.name(),
+                        Tag %s [server|servers] in one site and %s in another, and place the stream by that tag.""",
+                                StreamLabel.of(stream),
                                 site,
                                 matching,
                                 stream.replicas() - minority,
@@ -287,8 +288,8 @@ final class PlacementRules implements Rule {
     private static Link placementLink(@Nullable PlacementName name, Topology source) {
         return source.placement(name)
                 .map(p -> new Link(
-                        Path.ROOT.child("placements").at(source.placements().indexOf(p)), "the placement"))
-                .orElse(new Link(Path.ROOT.child("sites"), "the servers"));
+                        Path.ROOT.child("placements").at(source.placements().indexOf(p)), "placement declared here"))
+                .orElse(new Link(Path.ROOT.child("sites"), "servers declared here"));
     }
 
     /** nats-server compares and reports tags in lower case, so a tag in upper case reads back differently. */
@@ -305,9 +306,9 @@ final class PlacementRules implements Rule {
     private static void checkLowerCase(String tag, Path path, Diagnostics diagnostics) {
         if (!Tag.normalize(tag).equals(tag)) {
             diagnostics.add(Code.PL108, path, """
-                    nats-server reads the tag `%s` as `%s`.
+                    nats-server converts the tag `%s` to `%s`.
 
-                    Write `%s`.""", tag, Tag.normalize(tag), Tag.normalize(tag));
+                    Use `%s`.""", tag, Tag.normalize(tag), Tag.normalize(tag));
         }
     }
 }

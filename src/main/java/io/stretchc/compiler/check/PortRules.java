@@ -70,13 +70,14 @@ final class PortRules implements Rule {
 
         ServerModel server = current.server();
         boolean sameServer = other.server().path().equals(server.path());
-        String holder =
-                sameServer ? "the same server" : Messages.quote(other.server().name());
+        String holder = sameServer
+                ? "the same server"
+                : "server " + Messages.quote(other.server().name());
         boolean sameHostName = server.host().equalsIgnoreCase(other.server().host());
         String where = sameHostName || machine.equals(Machines.LOOPBACK)
                 ? " on host " + Messages.quote(server.host())
                 : ", which listens on the same machine " + Messages.quote(machine);
-        var link = new Link(other.path(), "the other port");
+        var link = new Link(other.path(), "conflicting port");
         String use = current.purpose() + " port " + port;
         Optional<ServerModel> wildcard = Stream.of(other.server(), server)
                 .filter(s -> !sameHostName && Machines.isWildcard(s.listen()))
@@ -88,11 +89,10 @@ final class PortRules implements Rule {
                     current.path(),
                     link,
                     """
-                    The %s of `%s` is already used as the %s port of %s: `%s` and `%s` are one machine, and `%s` listens
-                    on all its addresses (`listen: %s`).
+                    The %s of server `%s` conflicts with the %s port of %s. `%s` and `%s` are the same machine, and
+                    `%s` listens on all interfaces (`listen: %s`).
 
-                    Set `listen` of each server to an address of its own, or give one of them another port.
-                    """,
+                    Set a different `listen` address on each server, or change one of the ports.""",
                     use,
                     server.name(),
                     other.purpose(),
@@ -104,9 +104,9 @@ final class PortRules implements Rule {
             return;
         }
         diagnostics.add(Code.NW101, current.path(), link, """
-                The %s of `%s` is already used as the %s port of %s%s.
+                The %s of server `%s` conflicts with the %s port of %s%s.
 
-                Give one of them another port or host.""", use, server.name(), other.purpose(), holder, where);
+                Change one of the ports or hosts.""", use, server.name(), other.purpose(), holder, where);
     }
 
     private static void checkStoreDirectory(
@@ -123,15 +123,15 @@ final class PortRules implements Rule {
         if (other != null && !server.name().text().isEmpty() && !isDuplicateName(server, other)) {
 
             boolean standIn = server.role() == Role.STAND_IN;
-            String subject = (standIn ? "stand-in for " : "server ") + Messages.quote(server.name());
-            String host = Messages.quote(server.host()) + (standIn ? "; a stand-in must start empty" : "");
-            var holder = new Link(other.path(), "the other server");
+            String subject = (standIn ? "The stand-in for " : "Server ") + Messages.quote(server.name());
+            String host =
+                    Messages.quote(server.host()) + (standIn ? ". A stand-in must start with an empty store" : "");
+            var holder = new Link(other.path(), "other server");
             Path path = server.path().child("store_dir");
             diagnostics.add(Code.NW105, path, holder, """
-                    The %s would use the store directory `%s` of `%s` on host %s.
+                    %s would share the store directory `%s` with server `%s` on host %s.
 
-                    Put `{server}` into `store_dir`, or give this server a directory of its own.
-                    """, subject, server.storeDir(), other.name(), host);
+                    Include `{server}` in `store_dir`, or set a separate `store_dir` for this server.""", subject, server.storeDir(), other.name(), host);
         }
     }
 
@@ -146,20 +146,20 @@ final class PortRules implements Rule {
                 .filter(s -> backbone.gateway() != null && s.ports().gateway() == null)
                 .toList();
         withoutGatewayPort.forEach(s -> diagnostics.add(Code.NW102, s.path(), """
-                The server `%s` has no gateway port, but the topology declares gateways.
+                Server `%s` has no gateway port, but the topology declares a gateway.
 
-                Add `ports.gateway` on every server of the cluster.""", s.name()));
+                Set `ports.gateway` on every server of the cluster.""", s.name()));
         Path.ROOT.child("leaf_clusters").forEachItem(topology.source().leafClusters(), (leaf, leafPath) -> {
             leafPath.child("remotes").forEachItem(leaf.remotes(), (remote, path) -> {
                 List<SiteName> sites = remote.sites();
                 if (backbone.servers().stream()
                         .noneMatch(s -> s.ports().leaf() != null && (sites.isEmpty() || sites.contains(s.site())))) {
-                    String where = (sites.size() == 1 ? " in site " : " in the sites ") + Messages.quoteAll(sites);
+                    String where = (sites.size() == 1 ? " in site " : " in sites ") + Messages.quoteAll(sites);
                     String inSites = sites.isEmpty() ? "" : where;
                     diagnostics.add(Code.NW102, path, """
-                            The leaf cluster `%s` finds no server of the backbone with a leaf port%s.
+                            Leaf cluster `%s` cannot connect: no server of the main cluster%s has a leaf port.
 
-                            Add `ports.leaf` to servers of the backbone%s.""", leaf.name(), inSites, inSites);
+                            Set `ports.leaf` on servers of the main cluster%s.""", leaf.name(), inSites, inSites);
                 }
             });
         });

@@ -56,37 +56,37 @@ final class QuorumRules implements Rule {
     private static void checkVoterCount(ClusterModel cluster, Diagnostics diagnostics) {
         int voters = cluster.voters().size();
         Path path = cluster.path().child("name");
-        String group = "The meta group" + (cluster.name().isEmpty() ? "" : " of " + Messages.quote(cluster.name()));
+        String group =
+                "The meta group" + (cluster.name().isEmpty() ? "" : " of cluster " + Messages.quote(cluster.name()));
         if (voters == 1 && cluster.isStandalone()) {
             ServerName only = cluster.servers().get(0).name();
             diagnostics.add(Code.QM105, path, """
-                    The cluster `%s` consists of one server, `%s`, which is compiled to run without a meta group:
-                    JetStream works, but all its data is lost with the server.
+                    Cluster `%s` has no redundancy: its only server, `%s`, runs JetStream without clustering, and
+                    all data is lost if that server is lost.
 
-                    Use three JetStream servers.""", cluster.name(), only);
+                    Use at least three JetStream servers.""", cluster.name(), only);
         } else if (voters == 1 && cluster.gateway() == null) {
             diagnostics.add(Code.QM105, path, """
-                    %s has 1 voter, but a server with routes expects at least two, so no leader is ever elected and
-                    JetStream does not work.
+                    %s can never elect a leader, so JetStream will not work: it has 1 peer, and a clustered server
+                    expects at least two.
 
-                    Use three JetStream servers, or a single server without arbiters, stand-ins and replacements.
-                    """, group);
+                    Use at least three JetStream servers, or a single server without arbiters, stand-ins or
+                    replacements.""", group);
         } else if (voters == 1) {
             diagnostics.add(Code.QM105, path, """
-                    %s has 1 voter in this cluster; without voters of other clusters no leader is ever elected.
+                    %s cannot elect a leader without the other clusters: it has only 1 local peer.
 
-                    Use three JetStream servers.""", group);
+                    Use at least three JetStream servers.""", group);
         } else if (voters < 3) {
             diagnostics.add(Code.QM105, path, """
-                    %s has %s voters, but surviving the loss of one takes at least three.
+                    %s cannot tolerate any server failure: it has %s peers, and needs at least three.
 
                     Add JetStream servers.""", group, voters);
         } else if (voters % 2 == 0) {
             diagnostics.add(Code.QM101, path, """
-                    %s has %s voters and survives the loss of %s of them, the same number as %s voters would.
+                    %s has %s peers and tolerates %s [failure|failures], no more than with %s peers.
 
-                    Add a voter, ideally in a third site, or remove one.
-                    """, group, voters, Quorum.faultTolerance(voters), voters - 1);
+                    Add a JetStream server, ideally in a third site, or remove one.""", group, voters, Quorum.faultTolerance(voters), voters - 1);
         }
     }
 
@@ -101,12 +101,11 @@ final class QuorumRules implements Rule {
                 : backbone.gateway().remotesExcept(backbone.name()).size();
         if (others > 0 && voters > 0) {
             diagnostics.add(Code.QM107, Path.ROOT.child("gateway"), """
-                    The meta group spans `%s` and %s other [cluster|clusters], even if each has a domain of its own.
-                    Only the %s voters of this cluster are known, so every statement about the quorum leaves out the
-                    others.
+                    The quorum checks are incomplete: the meta group spans cluster `%s` and %s other
+                    [cluster|clusters], even with different domains, but only the %s local [peer is|peers are]
+                    counted.
 
-                    Count the voters of all clusters together, and plan for the loss of a site with that number.
-                    """, backbone.name(), others, voters);
+                    Count the peers of all clusters together when you plan for the loss of a site.""", backbone.name(), others, voters);
         }
     }
 
@@ -117,10 +116,9 @@ final class QuorumRules implements Rule {
             String best = JsonResult.word(Technique.bestOn(version));
             diagnostics.add(
                     Code.QM103, Path.ROOT.child("cluster").child("recovery"), """
-                    Recovery by %s does not work on nats-server %s.
+                    The recovery technique "%s" does not work on nats-server %s.
 
-                    Set `recovery: auto`, or `recovery: %s`, which works on that version.
-                    """, declared.title(), version, best);
+                    Set `recovery: auto` or `recovery: %s`.""", declared.title(), version, best);
         }
     }
 
@@ -138,26 +136,23 @@ final class QuorumRules implements Rule {
             return;
         }
         if (coverage.survivors() == 0) {
-            diagnostics.add(
-                    Code.QM102, path, """
-                    The loss of site `%s` takes %s of the meta group, so nothing is left to recover from.
+            diagnostics.add(Code.QM102, path, """
+                    The cluster cannot be recovered if site `%s` is lost: that site has %s of the meta group.
 
-                    Add servers in a second site or, better, in a second and a third.
-                    """, site.name(), lost == 1 ? "the only voter" : "all " + lost + " voters");
+                    Add servers in a second site, and ideally in a third.""", site.name(), lost == 1 ? "the only peer" : "all " + lost + " peers");
             return;
         }
         Technique configured = Technique.of(topology.source().cluster().recovery());
         Technique declared = configured == null || !configured.worksOn(version) ? null : configured;
         boolean sufficient = declared == null ? coverage.isSufficient() : coverage.isSufficient(declared);
         if (!sufficient) {
-            String outcome = "leaves " + coverage.survivors() + " of " + coverage.members() + " voters where " + needed
-                    + " are needed";
-            String byTechnique = declared == null ? "" : " by " + declared.title();
+            String outcome = coverage.survivors() + "/" + coverage.members() + " peers left, quorum is " + needed;
+            String byTechnique = declared == null ? "" : " with the technique \"" + declared.title() + "\"";
             String missing = coverage.describeMissing(declared == null ? Technique.bestOn(version) : declared);
             diagnostics.add(
                     Code.QM102, path, """
-                    The loss of site `%s` %s, and on nats-server %s the topology does not keep enough ready to restore
-                    the quorum%s (%s).
+                    If site `%s` is lost, the meta group loses quorum (%s). Too few standby servers are declared to
+                    restore it on nats-server %s%s (%s).
 
                     Declare %s.""", site.name(), outcome, version, byTechnique, coverage.summary(), missing);
         }
@@ -182,23 +177,22 @@ final class QuorumRules implements Rule {
                 .orElse(Path.ROOT);
         String count = coverage.arbiters() == 1 ? "One arbiter" : coverage.arbiters() + " arbiters";
         String cause = Technique.NEW_SERVERS.worksOn(coverage.version())
-                ? "the vote of an empty server counts only if as many servers join as were lost"
-                : "votes of servers with new names are ignored";
+                ? "this version needs one arbiter for each lost server"
+                : "this version ignores votes from unknown peers";
         diagnostics.add(
                 Code.QM104, path, """
-                %s will not restore the meta quorum on nats-server %s if site `%s` is lost: %s.
+                %s cannot restore the meta quorum on nats-server %s if site `%s` is lost: %s.
 
                 %s""", count, coverage.version(), coverage.site(), cause, remedyForArbiters(coverage));
     }
 
     private static String remedyForArbiters(StandbyCoverage coverage) {
-        String remove = (coverage.arbiters() == 1 ? "Remove it, or keep it" : "Remove them, or keep them")
-                + " for `stretchc plan --stop` and accept QM104; ";
+        String remove = "Remove the arbiters, or keep them for `stretchc plan --drain` and add QM104 to `accept`. ";
         if (Technique.RESCUE.worksOn(coverage.version())) {
-            return remove + "META.RESCUE, which nats-server 2.15 brings, needs no further server.";
+            return remove + "From nats-server 2.15, META.RESCUE restores the quorum without standby servers.";
         }
         return coverage.isSufficient()
-                ? remove + "the declared stand-ins restore the quorum."
+                ? remove + "The declared stand-ins restore the quorum."
                 : "Declare " + coverage.describeMissing(Technique.bestOn(coverage.version())) + ".";
     }
 
@@ -211,7 +205,7 @@ final class QuorumRules implements Rule {
             if (standby.role().votesOnly() && !standby.votes()) {
                 String kind = standby.role() == Role.ARBITER ? "arbiter" : "stand-in for";
                 diagnostics.add(Code.QM106, standby.path().child("jetstream"), """
-                        The %s `%s` has JetStream switched off, so it has no vote.
+                        The %s `%s` cannot vote: JetStream is disabled on it.
 
                         Remove `jetstream: false`.""", kind, standby.name());
             }
@@ -223,13 +217,12 @@ final class QuorumRules implements Rule {
             if (onSharedHost.isPresent()) {
                 ServerModel standby = onSharedHost.get();
                 Path path = Path.ROOT.child("lifecycle");
-                diagnostics.add(
-                        Code.TP114, path, """
-                        The commands of `lifecycle` do not say which server of a host they mean, and `%s` may run the %s
-                        `%s` beside another server. `apply` asks a person to start and stop such reserves.
+                diagnostics.add(Code.TP114, path, """
+                        Starting and stopping the %s `%s` is a manual step: it shares host `%s` with another server,
+                        and the `lifecycle` commands do not name the server.
 
-                        Give each server a unit and a configuration of its own, and add `{server}` to the commands.
-                        """, standby.host(), standby.role().title(), standby.name());
+                        Give each server its own service unit and configuration file, and add `{server}` to the
+                        commands.""", standby.role().title(), standby.name(), standby.host());
             }
         }
     }

@@ -37,12 +37,12 @@ final class ReferenceRules implements Rule {
             }
             String declared = suggestions.isEmpty()
                     ? "Declare it, or remove the reference."
-                    : "Declare it, or name one of " + Messages.quoteAll(suggestions) + ".";
+                    : "Declare it, or use one of " + Messages.quoteAll(suggestions) + ".";
             String remedy = NameSuggester.findClosest(name, suggestions)
                     .map(n -> "Did you mean " + Messages.quote(n) + "?")
                     .orElse(declared);
             diagnostics.add(Code.TP105, path, """
-                    There is no %s `%s`.
+                    Unknown %s `%s`.
 
                     %s""", kind, name, remedy);
         }
@@ -116,21 +116,21 @@ final class ReferenceRules implements Rule {
             known.checkReference(standIn.name().text(), withoutStandIn, path, diagnostics);
             Path firstDeclaration = firstDeclarations.putIfAbsent(standIn.name().text(), path);
             if (firstDeclaration != null) {
-                diagnostics.add(Code.TP101, path, new Link(firstDeclaration, "the first one"), """
-                        Two stand-ins are declared for `%s`, but only one may ever run.
+                diagnostics.add(Code.TP101, path, new Link(firstDeclaration, "first stand-in"), """
+                        Server `%s` has two stand-ins, but only one may ever run.
 
-                        Keep one of them.""", standIn.name());
+                        Remove one of the two.""", standIn.name());
             }
             ServerModel original = servers.get(standIn.name().text());
             if (original != null && original.site() != null && original.site().equals(standIn.site())) {
                 diagnostics.add(
                         Code.QM106,
                         path,
-                        new Link(original.path(), "the server"),
+                        new Link(original.path(), "original server"),
                         """
-                        The stand-in for `%s` is kept in the same site, `%s`, and is lost with it.
+                        The stand-in for `%s` would be lost together with that server: both are in site `%s`.
 
-                        Keep it in another site.""",
+                        Move the stand-in to another site.""",
                         standIn.name(),
                         original.site());
             }

@@ -43,13 +43,12 @@ final class RouteRules implements Rule {
                     Code.NW103,
                     path,
                     """
-                    With %s, an empty server of `%s` expects a meta group of %s members, in which %s votes elect a
-                    leader, so two parts of the %s servers could each elect one at the first start.
+                    Cluster `%s` risks split-brain at its first start. With %s, a new server expects %s peers and %s
+                    votes elect a leader, so two groups of the %s servers could each elect one.
 
-                    Start the first %s servers one site at a time, or use more seeds: %s routes are safe.
-                    """,
-                    seeds,
+                    Start the first %s servers one site at a time, or use at least %s seed routes.""",
                     cluster.name(),
+                    seeds,
                     expectedPeers,
                     votesNeeded,
                     voters,
@@ -72,15 +71,14 @@ final class RouteRules implements Rule {
                     Code.NW108,
                     Path.ROOT.child("gateway"),
                     """
-                    With %s [route|routes] and %s gateway [address|addresses], an empty server of `%s` needs %s votes to
-                    elect a first leader, but the cluster has %s [voter|voters]: JetStream does not work before servers
-                    of other clusters vote too.
+                    JetStream in cluster `%s` will not start until other clusters are up. With %s [route|routes] and
+                    %s gateway [address|addresses], the first election needs %s votes, but the cluster has %s
+                    [peer|peers].
 
-                    Start the clusters together, connected by their gateways, before any stream is created.
-                    """,
+                    Start all clusters together, with their gateways connected, before you create any stream.""",
+                    cluster.name(),
                     routes,
                     addresses,
-                    cluster.name(),
                     votesNeeded,
                     voters);
         }

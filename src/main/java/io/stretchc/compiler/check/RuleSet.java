@@ -91,9 +91,9 @@ public final class RuleSet {
                 return;
             }
             explainUnusedCode(name, topology).ifPresent(reason -> diagnostics.add(Code.TP111, path, """
-    The accepted finding `%s`%s
+    `%s` in `accept` has no effect: %s
 
-    Remove it from `accept`.""", name, reason));
+    Remove the entry.""", name, reason));
         });
     }
 
@@ -102,11 +102,11 @@ public final class RuleSet {
         Optional<Code> code =
                 Arrays.stream(Code.values()).filter(c -> c.name().equals(name)).findFirst();
         if (code.isEmpty()) {
-            return Optional.of(" is not a known code.");
+            return Optional.of("it is not a known code.");
         }
         if (code.get().severity() == Severity.ERROR) {
-            return Optional.of(" is an error, and errors cannot be accepted.");
+            return Optional.of("errors cannot be accepted.");
         }
-        return topology.doubts().isEmpty() ? Optional.of(" does not occur.") : Optional.empty();
+        return topology.doubts().isEmpty() ? Optional.of("the topology has no such finding.") : Optional.empty();
     }
 }

@@ -85,11 +85,10 @@ public record StandbyCoverage(
                 lost.stream().filter(n -> !standIns.contains(n)).toList();
         String elsewhere = " in a site other than " + Messages.quote(site);
         return switch (technique) {
-            case RESCUE -> "META.RESCUE, which nats-server 2.15 brings and which needs no further server";
+            case RESCUE -> "`recovery: rescue`, which needs nats-server 2.15 and no standby servers";
             case ARBITER -> Messages.formatCount(needed, "arbiter") + elsewhere;
             case NEW_SERVERS ->
-                needed + " arbiters" + elsewhere + ", to be started together, or stand-ins there for "
-                        + Messages.quoteAll(lost);
+                needed + " arbiters" + elsewhere + ", or stand-ins there for " + Messages.quoteAll(lost);
             case STAND_INS ->
                 needed == lost.size()
                         ? "stand-ins" + elsewhere + " for " + Messages.quoteAll(missing)

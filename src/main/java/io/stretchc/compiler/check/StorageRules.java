@@ -63,10 +63,10 @@ final class StorageRules implements Rule {
                     .anyMatch(Objects::nonNull);
             if (config.storage().equals("file") && config.retention().equals("limits") && !bounded) {
                 diagnostics.add(Code.ST108, path.child("name"), """
-                        The stream `%s` has no limit, and can fill `max_file_store` of its servers. Full servers store
-                        nothing for any stream.
+                        Stream `%s` has no limits. If it fills `max_file_store`, its servers reject writes for all
+                        streams.
 
-                        Set `max_bytes`, `max_age` or `max_msgs`.""", stream.name());
+                        Set `max_bytes`, `max_age` or `max_msgs`.""", StreamLabel.of(stream));
             }
         });
     }
@@ -92,11 +92,10 @@ final class StorageRules implements Rule {
             if (promised > totalCapacity) {
                 Path path = Path.ROOT.child("accounts").at(i).child("jetstream").child("max_file");
                 diagnostics.add(Code.ST107, path, """
-                        With the account `%s`, %s bytes of file storage are promised, but `max_file_store` allows %s on
-                        all servers together.
+                        The servers cannot provide the file storage of account `%s`: account limits need %s bytes,
+                        but `max_file_store` totals %s bytes.
 
-                        Lower `max_file` of the account, or raise `max_file_store` of the servers.
-                        """, accounts.get(i).name(), promised, totalCapacity);
+                        Lower the account's `max_file`, or raise `max_file_store` on the servers.""", accounts.get(i).name(), promised, totalCapacity);
                 return;
             }
         }
@@ -128,15 +127,16 @@ final class StorageRules implements Rule {
                 List<ServerName> full =
                         shortages.stream().map(StoreCapacity.Shortage::server).toList();
                 Path path = Path.ROOT.child("streams").at(i).child("max_bytes");
-                String opening = lost == null ? "The" : "When the site " + Messages.quote(lost) + " is lost, the";
+                String opening = lost == null ? "Stream" : "If site " + Messages.quote(lost) + " is lost, stream";
                 Code code = lost == null ? Code.ST107 : Code.ST105;
                 long needed = shortage.needed();
-                diagnostics.add(code, path, """
-                        %s stream `%s` finds no room: its replicas and those before it reserve %s bytes on %s, with a
-                        `max_file_store` of %s.
+                diagnostics.add(
+                        code, path, """
+                        %s `%s` does not fit: together with the streams before it, it reserves %s bytes on %s, where
+                        `max_file_store` is %s bytes.
 
-                        Raise `max_file_store` of these servers to at least %s, or lower `max_bytes` of the streams.
-                        """, opening, stream.name(), needed, full, shortage.limit(), needed);
+                        Raise `max_file_store` on these servers to at least %s bytes, or lower `max_bytes` of the
+                        streams.""", opening, StreamLabel.of(stream), needed, full, shortage.limit(), needed);
                 return false;
             }
         }
@@ -192,13 +192,11 @@ final class StorageRules implements Rule {
             if (maxBytes > 0 && reserved.compareTo(BigInteger.valueOf(limit.count())) > 0) {
                 Path streamPath = Path.ROOT.child("streams").at(i).child("max_bytes");
                 var link = new Link(streamPath, "this stream exceeds the limit");
-                diagnostics.add(
-                        Code.ST104, path, link, """
-                        Account `%s` is limited to %s bytes of %s storage, but with stream `%s` its streams reserve %s
-                        bytes: `max_bytes` counts once per replica.
+                diagnostics.add(Code.ST104, path, link, """
+                        Stream `%s` does not fit in its account: the account's streams reserve %s bytes of %s
+                        storage (`max_bytes` times `replicas`), but its limit is %s bytes.
 
-                        Raise the limit to the reserved size, or lower `max_bytes` of the streams.
-                        """, account.name(), limit.count(), storage, stream.name(), reserved);
+                        Raise the account's limit, or lower `max_bytes` of its streams.""", StreamLabel.of(stream), reserved, storage, limit.count());
                 return;
             }
         }

@@ -23,7 +23,7 @@ final class StreamRules implements Rule {
             if (stream.account().equals(AccountName.GLOBAL)) {
                 checkGlobalAccountHasJetStream(topology.source().access(), path.child("account"), diagnostics);
             }
-            String name = Messages.quote(stream.name());
+            String name = Messages.quote(StreamLabel.of(stream));
             if (config.mirror() != null) {
                 checkMirror(config, name, path, diagnostics);
             }
@@ -31,9 +31,10 @@ final class StreamRules implements Rule {
             if (config.discardNewPerSubject()
                     && !(config.discard().equals("new") && maxPerSubject != null && maxPerSubject > 0)) {
                 diagnostics.add(Code.ST101, path.child("discard_new_per_subject"), """
-                        The stream %s sets `discard_new_per_subject` without `discard: new` and a limit per subject.
+                        Stream %s cannot be created: `discard_new_per_subject` requires `discard: new` and a
+                        per-subject limit.
 
-                        Add `discard: new` and `max_msgs_per_subject`.""", name);
+                        Set `discard: new` and `max_msgs_per_subject`.""", name);
             }
             if (config.mirror() != null) {
                 checkOrigin(config.mirror(), path.child("mirror"), diagnostics);
@@ -46,26 +47,29 @@ final class StreamRules implements Rule {
             checkMirroredWorkQueue(stream, streams, path, diagnostics);
             if (config.allowRollup() && config.denyPurge()) {
                 reportConflict(
-                        path.child("allow_rollup"), "stream " + name + " with `deny_purge`", "rollups", diagnostics);
+                        path.child("allow_rollup"),
+                        "Stream " + name,
+                        "both `deny_purge` and `allow_rollup`",
+                        diagnostics);
             }
         });
     }
 
     private static void checkMirror(StreamSpec.Config config, String name, Path path, Diagnostics diagnostics) {
-        String subject = "mirror " + name;
+        String subject = "Stream " + name;
         if (!config.subjects().isEmpty()) {
-            reportConflict(path.child("subjects"), subject, "subjects of its own", diagnostics);
+            reportConflict(path.child("subjects"), subject, "both `mirror` and `subjects`", diagnostics);
         }
         if (!config.sources().isEmpty()) {
-            reportConflict(path.child("sources"), subject, "sources", diagnostics);
+            reportConflict(path.child("sources"), subject, "both `mirror` and `sources`", diagnostics);
         }
         if (config.firstSeq() != null) {
-            reportConflict(path.child("first_seq"), subject, "a first sequence", diagnostics);
+            reportConflict(path.child("first_seq"), subject, "both `mirror` and `first_seq`", diagnostics);
         }
     }
 
     private static void checkOrigin(StreamSpec.Origin origin, Path path, Diagnostics diagnostics) {
-        String subject = "origin " + Messages.quote(origin.name());
+        String subject = "The mirror or source " + Messages.quote(origin.name());
         if (origin.filterSubject() != null && origin.hasSubjectTransforms()) {
             reportConflict(
                     path.child("subject_transforms"),
@@ -90,11 +94,16 @@ final class StreamRules implements Rule {
                         && s.name().text().equals(mirrored.name())
                         && s.config().retention().equals("workqueue"));
         if (mirrorsWorkQueue) {
-            diagnostics.add(Code.ST109, path.child("mirror"), """
-                    The stream `%s` mirrors the work queue `%s`, and takes messages away from its workers.
+            diagnostics.add(
+                    Code.ST109,
+                    path.child("mirror"),
+                    """
+                    Workers of the work queue `%s` will miss messages: its mirror `%s` consumes them.
 
-                    Keep the messages in a stream with `retention: limits`, let the work queue source that one, and
-                    mirror it.""", stream.name(), mirrored.name());
+                    Publish to a stream with `retention: limits`, let the work queue source from it, and mirror that
+                    stream instead.""",
+                    stream.account() + "/" + mirrored.name(),
+                    StreamLabel.of(stream));
         }
     }
 
@@ -111,10 +120,10 @@ final class StreamRules implements Rule {
             if (!config.subjects().contains(subject)) {
                 String key = (name.startsWith("KV_") ? "kv: " : "object: ") + name.substring(name.indexOf('_') + 1);
                 diagnostics.add(Code.ST106, path.child("name"), """
-                        The stream `%s` has the name of a bucket, but not its subject `%s`.
+                        Clients cannot use stream `%s` as a bucket: it is named like one, but lacks the subject
+                        `%s`.
 
-                        Write `%s` instead of `name`, or rename the stream.
-                        """, name, subject, key);
+                        Declare it with `%s` instead of `name`, or rename the stream.""", StreamLabel.of(stream), subject, key);
             }
         });
     }
@@ -128,9 +137,10 @@ final class StreamRules implements Rule {
                 .filter(a -> !a.system() && !a.isGlobal())
                 .findFirst()
                 .ifPresent(other -> diagnostics.add(Code.AC109, path, """
-                        The global account `$G` has no JetStream, since there is the account `%s` too.
+                        The global account `$G` cannot have streams: nats-server disables JetStream for it because
+                        account `%s` exists.
 
-                        Put the stream into an account of its own.""", other.name()));
+                        Move the stream to a named account.""", other.name()));
     }
 
     /**
@@ -143,15 +153,15 @@ final class StreamRules implements Rule {
         Optional<Age> age =
                 Optional.ofNullable(config.maxAge()).flatMap(Age::parse).filter(a -> !a.isZero());
         if (window.isPresent() && age.isPresent() && window.get().compareTo(age.get()) > 0) {
-            var link = new Link(path.child("max_age"), "the age");
+            var link = new Link(path.child("max_age"), "`max_age` set here");
             diagnostics.add(
                     Code.ST101,
                     path.child("duplicate_window"),
                     link,
                     """
-                    The stream %s remembers message ids for `%s`, which is longer than `max_age` keeps messages, `%s`.
+                    Stream %s cannot be created: `duplicate_window` (`%s`) exceeds `max_age` (`%s`).
 
-                    Make `duplicate_window` at most as long as `max_age`.""",
+                    Lower `duplicate_window` to at most `max_age`.""",
                     name,
                     config.duplicateWindow(),
                     config.maxAge());
@@ -160,7 +170,7 @@ final class StreamRules implements Rule {
 
     private static void reportConflict(Path path, String subject, String setting, Diagnostics diagnostics) {
         diagnostics.add(Code.ST101, path, """
-    The %s cannot have %s.
+    %s cannot have %s.
 
     Remove one of the two.""", subject, setting);
     }

@@ -43,17 +43,21 @@ final class SubjectRules implements Rule {
     private static void checkServerSubjects(StreamSpec stream, String subject, Path path, Diagnostics diagnostics) {
         if (!stream.config().noAck() && overlapsServerSubjects(subject)) {
             diagnostics.add(
-                    Code.ST102, path, """
-                    The subject `%s` of stream `%s` includes the server's own subjects, such as %s.
+                    Code.ST102,
+                    path,
+                    """
+                    Subject `%s` of stream `%s` overlaps reserved subjects, such as %s.
 
-                    Narrow the subject; of the server's own subjects, only `$JS.EVENT.>` and `$SYS.ACCOUNT.>` can be
-                    stored. A stream with `no_ack: true` may store all.
-                    """, subject, stream.name(), subject.startsWith("$SYS") ? "`$SYS.>`" : "`$JS.>`");
+                    Narrow the subject, or set `no_ack: true`. Without it, `$JS.EVENT.>` and `$SYS.ACCOUNT.>` are
+                    the only reserved subjects that a stream can store.""",
+                    subject,
+                    StreamLabel.of(stream),
+                    subject.startsWith("$SYS") ? "`$SYS.>`" : "`$JS.>`");
         } else if (subject.equals(">") && stream.replicas() != 1) {
             diagnostics.add(Code.ST102, path, """
-                    The stream `%s` stores all subjects with %s replicas, but nats-server allows one.
+                    Stream `%s` cannot have %s replicas: nats-server allows only one for the subject `>`.
 
-                    Narrow the subject, or use one replica.""", stream.name(), stream.replicas());
+                    Narrow the subject, or set `replicas: 1`.""", StreamLabel.of(stream), stream.replicas());
         }
     }
 
@@ -70,10 +74,10 @@ final class SubjectRules implements Rule {
         Path other = claimed.findOverlap(subject);
         if (other != null) {
             diagnostics.add(
-                    Code.ST103, path, new Link(other, "taken here"), """
-                    The subject `%s` of stream `%s` overlaps with one that is already taken in account `%s`.
+                    Code.ST103, path, new Link(other, "overlapping subject"), """
+                    Subject `%s` of stream `%s` overlaps another stream subject in the same account.
 
-                    Make the subjects distinct, or use a source instead.""", subject, stream.name(), stream.account());
+                    Use distinct subjects, or copy the messages with `sources`.""", subject, StreamLabel.of(stream));
             return;
         }
         claimed.add(subject, path);
@@ -132,7 +136,7 @@ final class SubjectRules implements Rule {
     private static void checkSubscription(String subscription, Path path, Diagnostics diagnostics) {
         String[] parts = subscription.split(" ", -1);
         if (parts.length > 2 || !Stream.of(parts).allMatch(SubjectRules::isValidSubject)) {
-            reportInvalid(subscription, " A queue may follow after one space.", path, diagnostics);
+            reportInvalid(subscription, " A queue group may follow after one space.", path, diagnostics);
         }
     }
 
@@ -140,7 +144,6 @@ final class SubjectRules implements Rule {
         diagnostics.add(Code.ST102, path, """
     The subject `%s` is not valid.
 
-    Join tokens with dots, without spaces; `*` is a whole token and `>` is the last token.%s
-    """, subject, hint);
+    Separate tokens with dots, without spaces. `*` must be a complete token, and `>` the last one.%s""", subject, hint);
     }
 }

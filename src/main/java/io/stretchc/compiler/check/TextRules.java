@@ -47,26 +47,25 @@ final class TextRules {
         }
         if (Secrets.looksLikeSecret(text)) {
             diagnostics.add(Code.AC105, path, """
-                    A secret appears in plain text in `%s`.
+                    `%s` contains a plaintext secret.
 
-                    Name the file or environment variable that holds it; for an nkey, give its public key.
-                    """, displayKey(path));
+                    Refer to a file or an environment variable instead. For an nkey, use the public key.""", displayKey(path));
         }
         // The configuration includes the files of an operator, a password and an nkey seed.
         boolean isIncludePath =
                 !isFreeText && path.toString().matches(".*/(include|password/file|remotes/\\d+/nkey_file)");
         if (isIncludePath && (text.contains("\"") || text.contains("'"))) {
             diagnostics.add(Code.TP109, path, """
-                    The path `%s` contains a quote, which an include of nats-server cannot hold.
+                    The path `%s` contains a quote, which nats-server does not allow in an include.
 
                     Rename the file.""", text);
         }
         if (isIncludePath && text.startsWith("/")) {
             diagnostics.add(Code.TP109, path, """
-                    The path `%s` is absolute, but nats-server takes the path of an include as relative to the including
+                    The path `%s` is absolute, but nats-server resolves every include relative to the including
                     file.
 
-                    Give the path relative to the generated `accounts.conf`.""", text);
+                    Use a path relative to the generated `accounts.conf`.""", text);
         }
     }
 
@@ -75,9 +74,10 @@ final class TextRules {
             int codePoint = text.codePointAt(i);
             boolean isSurrogate = Character.getType(codePoint) == Character.SURROGATE;
             if (Character.isISOControl(codePoint) || isSurrogate || codePoint == 0xFFFE || codePoint == 0xFFFF) {
-                String description = (isSurrogate ? "half" : "control") + " character U+%04X".formatted(codePoint);
+                String description =
+                        (isSurrogate ? "unpaired surrogate" : "control character") + " U+%04X".formatted(codePoint);
                 diagnostics.add(Code.TP109, path, """
-                        The text of `%s` contains the %s at position %s.
+                        `%s` contains the %s at position %s.
 
                         Remove the character.""", displayKey(path), description, i + 1);
                 return;

@@ -26,7 +26,7 @@ final class TlsRules implements Rule {
             diagnostics.add(Code.NW201, path, """
                     Routes between the %s sites are not encrypted.
 
-                    Add `tls.cluster` with certificates that every server has.""", source.sites().size());
+                    Add `tls.cluster`, and install a certificate on every server.""", source.sites().size());
         }
         if (source.gateway() != null && source.tls().forKind("gateway") == null) {
             int others = source.gateway().clusters().size();
@@ -67,10 +67,10 @@ final class TlsRules implements Rule {
                 && !clientTls
                 && !cluster.tls().blocks().isEmpty()) {
             diagnostics.add(Code.NW202, cluster.settingsPath().child("accounts"), """
-                    Connections of clients are not encrypted, so others on the network can read the [password|passwords]
-                    of %s.
+                    Client connections are not encrypted, so %s [sends its password|send their passwords] in
+                    plaintext.
 
-                    Add `tls.client`, or give users an nkey, whose secret is never sent.""", users);
+                    Add `tls.client`, or use nkeys, which never send the secret.""", users);
         }
         for (ServerModel server : networkServers) {
             String listen = server.monitoring().listen() == null
@@ -78,9 +78,11 @@ final class TlsRules implements Rule {
                     : server.monitoring().listen();
             if (clientTls && server.ports().monitor() != null && Machines.isWildcard(listen)) {
                 diagnostics.add(Code.NW203, server.path().child("ports").child("monitor"), """
-                        Everybody who reaches the host of `%s` can read its monitoring pages, which have no login.
+                        Anyone who can reach server `%s` can read its monitoring endpoints, which have no
+                        authentication.
 
-                        Set `monitor_listen` to an address that only your monitoring reaches, such as `127.0.0.1`.""", server.name());
+                        Set `monitor_listen` to an address that only your monitoring system can reach, such as
+                        `127.0.0.1`.""", server.name());
                 return;
             }
         }
@@ -103,8 +105,8 @@ final class TlsRules implements Rule {
             List<ServerName> names =
                     ServerModel.names(announcedByAddress).stream().distinct().toList();
             diagnostics.add(Code.NW204, cluster.settingsPath().child("tls").child("cluster"), """
-                    Route handshakes fail in an endless loop unless the certificates include IP addresses: without
-                    `advertise`, peers connect to %s by IP address instead of host name.
+                    Route TLS handshakes will fail repeatedly unless the certificates include IP addresses: without
+                    `advertise`, peers connect to %s by IP address.
 
                     Set `advertise: true` in `defaults`.""", names);
         }
@@ -115,13 +117,12 @@ final class TlsRules implements Rule {
             ClusterModel leaf, ClusterModel.LeafRemote remote, Topology source, Path path, Diagnostics diagnostics) {
         if (!remote.tls() && source.tls().forKind("leaf") == null) {
             diagnostics.add(Code.NW201, path, """
-                    The connection of leaf cluster `%s` to the backbone is not encrypted.
+                    The connection from leaf cluster `%s` to the main cluster is not encrypted.
 
-                    Add `tls.leaf` to the topology and to the leaf cluster, and `tls: true` here.""", leaf.name());
+                    Add `tls.leaf` to the topology and to the leaf cluster, and set `tls: true` here.""", leaf.name());
         } else if (remote.tls() && leaf.tls().forKind("leaf") == null) {
             diagnostics.add(Code.NW201, path, """
-                    The leaf cluster `%s` has no `tls.leaf`, so its connection presents no certificate and trusts the
-                    authorities that the machine trusts.
+                    Leaf cluster `%s` presents no certificate and trusts every system CA: it has no `tls.leaf`.
 
                     Add `tls.leaf` to the leaf cluster.""", leaf.name());
         }

@@ -25,26 +25,25 @@ final class VersionRules implements Rule {
         }
         boolean tooOld = !ServerFact.SUPPORTED.isTrueFor(version);
         if (tooOld || version.major() != 2) {
-            String cause = tooOld ? "older than " + ServerFact.SUPPORTED.since() : "of another major version";
-            String remedy = tooOld ? "Upgrade the servers" : "Run nats-server 2";
+            String cause = tooOld ? "older than " + ServerFact.SUPPORTED.since() : "not a 2.x version";
+            String remedy = tooOld ? "Upgrade the servers" : "Run nats-server 2.x";
             diagnostics.add(Code.TP106, path, """
-                    nats-server %s is not supported: it is %s, and its behaviour when a site is lost is unknown.
+                    nats-server %s is not supported: it is %s.
 
-                    %s, or declare the version that is really running.""", version, cause, remedy);
+                    %s, or set `server_version` to the version that they run.""", version, cause, remedy);
             return;
         }
         KnownVersions.findAssumedEquivalent(version)
                 .ifPresent(known -> diagnostics.add(Code.TP112, path, """
-                        nats-server %s is not known yet; plans treat it as %s, the newest known release before it.
+                        nats-server %s is newer than the versions that stretchc knows. Plans assume that it behaves
+                        like %s.
 
-                        Rehearse the recovery on %s before you rely on it, or stay with %s.
-                        """, version, known, version, known));
+                        Run a recovery drill on %s before you rely on it, or stay on %s.""", version, known, version, known));
         if (KnownVersions.wasSkipped(version)) {
             diagnostics.add(Code.TP113, path, """
-                    nats-server %s was never released; the releases next to it are %s.
+                    nats-server %s was never released. The closest versions are %s.
 
-                    Declare the version that is really running; `nats server list` shows it.
-                    """, version, KnownVersions.neighboursOf(version));
+                    Set `server_version` to the version that the servers run. `nats server list` shows it.""", version, KnownVersions.neighboursOf(version));
         }
         var gate = new VersionGate(version, diagnostics);
         diagnostics.document().visitScalars((key, valuePath, text) -> checkValue(key, text, valuePath, gate));
@@ -62,7 +61,7 @@ final class VersionRules implements Rule {
         } else if (key.equals("nkey_file") && path.segments().contains("remotes")) {
             gate.require(ServerFact.LEAF_REMOTE_NKEY, path);
         } else if (key.equals("tags") && text.startsWith("!") && path.segments().contains("placements")) {
-            gate.require(ServerFact.EXCLUDING_TAGS, path, "The excluding tag " + Messages.quote(text));
+            gate.require(ServerFact.EXCLUDING_TAGS, path, "The negated tag " + Messages.quote(text));
         }
     }
 
@@ -73,7 +72,7 @@ final class VersionRules implements Rule {
             gate.require(
                     ServerFact.NO_AUTH_USER_NKEY,
                     cluster.settingsPath().child("no_auth_user"),
-                    "The setting `no_auth_user` with the nkey of a user");
+                    "An nkey in `no_auth_user`");
         }
     }
 
@@ -114,9 +113,9 @@ final class VersionRules implements Rule {
                 ServerVersion first = feature.since();
                 String since = first.patch() == 0 ? first.major() + "." + first.minor() : first.toString();
                 diagnostics.add(Code.TP107, path, """
-                        %s needs nats-server %s, but the cluster runs %s.
+                        %s requires nats-server %s or later, but the cluster runs %s.
 
-                        Remove it, or upgrade the servers and raise `cluster.server_version`.""", subject, since, declared);
+                        Remove it, or upgrade the servers and update `cluster.server_version`.""", subject, since, declared);
             }
         }
     }

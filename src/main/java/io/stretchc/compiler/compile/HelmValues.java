@@ -40,6 +40,15 @@ public final class HelmValues {
     /** Matches a certificate and a key path, joined by a space, that are in the same absolute directory. */
     private static final Pattern CERT_AND_KEY = Pattern.compile("(/[^$]+)/([^/$]+) \\1/([^/$]+)");
 
+    private static final String CHART_LIMITATIONS = """
+            The chart does not do the following for you:
+            - Connect Kubernetes clusters. Create Services through which the other sites reach the pods.
+            - Mount other files, such as credentials. Add them with `podTemplate.patch` and `container.patch`.
+            - Deploy standby servers. After a site loss, install them as separate releases.
+            - Size the volume. Set `config.jetstream.fileStore.pvc.size` above `max_file_store` in your own
+              values. Kubernetes does not allow an upgrade to change it.
+            The chart stops servers within 30 s (`lame_duck_duration`).""";
+
     private final ClusterModel cluster;
     private final String release;
     private final int pods;
@@ -71,8 +80,8 @@ public final class HelmValues {
         for (ServerModel server : cluster.servers()) {
             Matcher pod = POD_SERVER_NAME.matcher(server.name().text());
             if (!pod.matches()) {
-                obstacles.add("The chart names servers after pods, such as `nats-0`, so there can be no server "
-                        + Messages.quote(server.name()) + ".");
+                obstacles.add("Server " + Messages.quote(server.name())
+                        + " needs a pod name such as `nats-0`, because the chart names servers after their pods.");
                 continue;
             }
             String text = compiler.servers(cluster, server::equals).get(0).text();
@@ -85,21 +94,21 @@ public final class HelmValues {
         var files = new ArrayList<ConfigFile>();
         releases.forEach((release, pods) -> {
             if (!pods.containsKey(0) || !pods.containsKey(pods.size() - 1)) {
-                obstacles.add("The chart numbers the servers of " + Messages.quote(release) + " from `" + release
-                        + "-0` on without gaps.");
+                obstacles.add("The servers of Helm release " + Messages.quote(release) + " must be numbered from "
+                        + Messages.quote(release + "-0") + " without gaps.");
             }
             var merger = new PodSettingsMerger();
             ConfBlock common = merger.merge(List.copyOf(pods.values()));
             if (!merger.unmergeable().isEmpty()) {
-                obstacles.add("The chart gives all servers of " + Messages.quote(release)
-                        + " the same settings, but only some of them have "
+                obstacles.add("All servers of Helm release " + Messages.quote(release)
+                        + " must have the same settings, but only some have "
                         + String.join(", ", merger.unmergeable())
-                        + ". Give those that differ names of another release.");
+                        + ". Rename the servers that differ, so that they form a separate release.");
             }
             List<String> differing = findDifferingPodSpec(common);
             if (!differing.isEmpty()) {
-                obstacles.add("The chart gives all servers of " + Messages.quote(release)
-                        + " the same ports and the same volume, but they differ in " + Messages.quoteAll(differing)
+                obstacles.add("All servers of Helm release " + Messages.quote(release)
+                        + " must have the same ports and volume, but they differ in " + Messages.quoteAll(differing)
                         + ". Use one value for all of them.");
             }
             if (obstacles.isEmpty()) {
@@ -234,21 +243,17 @@ public final class HelmValues {
         boolean hasSecretVariables = environment.values().stream().anyMatch(Map.class::isInstance);
         Access.Operator operator = cluster.access().operator();
         boolean includesOperatorFile = operator != null && operator.include() != null;
-        return "Made by stretchc from the topology, for the Helm chart `nats` (2.14). Change that, not this file.\n"
+        return "Made by stretchc for the Helm chart `nats` (2.14). Do not edit: change the topology and compile it.\n"
                 + (hasSecretVariables
-                        ? "The secret `" + secretName("variables") + "` must contain the variables.\n"
+                        ? "Create the Secret `" + secretName("variables")
+                                + "` with the variables under `container.env`.\n"
                         : "")
-                + (mountedDirectories.isEmpty() ? "" : "The secrets under `tls` must contain the certificates.\n")
+                + (mountedDirectories.isEmpty() ? "" : "Create the Secrets named under `tls` with the certificates.\n")
                 + (includesOperatorFile ? """
-                                Install with `--set-file 'configMap.merge.data.operator\\.conf=operator.conf'` and the name of the
-                                included file. Its resolver can keep accounts in /data/resolver, where the chart mounts a volume.
+                                Install with `--set-file 'configMap.merge.data.operator\\.conf=operator.conf'`, using the name of your
+                                included file. Its resolver can store accounts in /data/resolver, where the chart mounts a volume.
                                 """ : "")
-                + "The chart cannot connect clusters of Kubernetes: create services through which the other sites reach\n"
-                + "the pods. It mounts no other files, such as credentials: add them with `podTemplate.patch` and\n"
-                + "`container.patch`. It has no reserves: when a site is lost, install them as releases of their own.\n"
-                + "Set the size of the volume in your own values (`config.jetstream.fileStore.pvc.size`), with room\n"
-                + "beyond `max_file_store`: Kubernetes does not let an upgrade change it.\n"
-                + "It stops servers within 30 s (`lame_duck_duration`).";
+                + CHART_LIMITATIONS;
     }
 
     private Map<String, @Nullable Object> listenerValues(String name, ConfBlock block) {

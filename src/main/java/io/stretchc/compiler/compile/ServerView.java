@@ -49,6 +49,9 @@ final class ServerView {
     Map<String, Object> of(ServerModel server) {
         var values = new LinkedHashMap<String, Object>();
         putQuoted(values, "name", server.name().text());
+        values.put("role", server.role().title());
+        values.put("site", Objects.toString(server.declaredSite(), ""));
+        values.put("host", server.host());
         values.put("tags", ConfText.quoted(server.tags()));
         put(values, "accounts", server.site() == null ? null : accountsBySite.get(server.site()));
         putQuoted(values, "listen", new HostPort(server.listen(), server.ports().client()).toString());

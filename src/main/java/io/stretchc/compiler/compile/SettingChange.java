@@ -46,14 +46,14 @@ public record SettingChange(
         return value;
     }
 
-    /** Describes the change, as in {@code `max_payload` is new: `2MB`}. */
+    /** Describes the change, as in {@code `max_payload` is set to `2MB`}. */
     public String describe() {
         String setting = Messages.quote(name);
         String oldValue = quoted(formatValue(before));
         String newValue = quoted(formatValue(after));
         return switch (how) {
-            case ADDED -> setting + " is new" + (newValue.isEmpty() ? "" : ": " + newValue);
-            case REMOVED -> setting + " is gone" + (oldValue.isEmpty() ? "" : ": " + oldValue);
+            case ADDED -> setting + (newValue.isEmpty() ? " is added" : " is set to " + newValue);
+            case REMOVED -> setting + " is removed" + (oldValue.isEmpty() ? "" : " (was " + oldValue + ")");
             case RAISED, LOWERED, CHANGED -> setting + describeModification(oldValue, newValue);
         };
     }
@@ -61,9 +61,9 @@ public record SettingChange(
     /** A value is empty here if the setting is a list that gains or loses no item. */
     private static String describeModification(String oldValue, String newValue) {
         if (oldValue.isEmpty()) {
-            return newValue.isEmpty() ? " is in another order" : " gets " + newValue;
+            return newValue.isEmpty() ? " is reordered" : " adds " + newValue;
         }
-        return newValue.isEmpty() ? " loses " + oldValue : " " + oldValue + " → " + newValue;
+        return newValue.isEmpty() ? " removes " + oldValue : " " + oldValue + " → " + newValue;
     }
 
     private static String quoted(String value) {

@@ -71,7 +71,7 @@ public final class StreamUpdateRules {
         }
         for (List<String> pair : DEPENDENT) {
             if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && !isSet(result, pair.get(1))) {
-                reasons.add(describe(result, pair.get(0)) + " does not allow the default of "
+                reasons.add(describe(result, pair.get(0)) + " requires a non-default value of "
                         + Messages.quote(pair.get(1)));
             }
         }

@@ -43,7 +43,7 @@ public final class ConfReader {
     private static final String UNQUOTED_TERMINATORS = " \t\r\n;,]}'";
 
     private static final String BRACKET_AFTER_NUMBER_HINT =
-            " nats-server takes the `]` behind a number for a part of the value: put a blank before it.";
+            " nats-server reads a `]` directly after a number as part of the value. Put a space before it.";
     private static final Pattern SIZE = Pattern.compile("-?\\d++([kmgtpeKMGTPE][biBI]*+)?");
 
     /** nats-server reads a value with this prefix as a password hash, not as a variable. */
@@ -152,7 +152,7 @@ public final class ConfReader {
                 readEntries(top, BlockEnd.END_OF_FILE);
             }
             if (!text.substring(position).isBlank()) {
-                throw syntaxError(position, SyntaxProblem.TEXT_AFTER_END, "nothing can follow the last `}`.");
+                throw syntaxError(position, SyntaxProblem.TEXT_AFTER_END, "unexpected text after the closing `}`.");
             }
             return top;
         }
@@ -166,7 +166,10 @@ public final class ConfReader {
             openBlocks.push(block);
             if (openBlocks.size() > MAX_DEPTH) {
                 throw syntaxError(
-                        position, SyntaxProblem.NESTED_TOO_DEEP, "blocks are nested deeper than %s.", MAX_DEPTH);
+                        position,
+                        SyntaxProblem.NESTED_TOO_DEEP,
+                        "blocks are nested more than %s levels deep.",
+                        MAX_DEPTH);
             }
         }
 
@@ -184,7 +187,7 @@ public final class ConfReader {
                 skipWhitespaceAndComments();
             }
             if (end == BlockEnd.CLOSING_BRACE && peek() == 0) {
-                throw syntaxError(start, SyntaxProblem.UNCLOSED_BLOCK, "the block that begins here has no end.");
+                throw syntaxError(start, SyntaxProblem.UNCLOSED_BLOCK, "this block has no closing `}`.");
             }
             skipIfNext('}');
             openBlocks.pop();
@@ -245,7 +248,7 @@ public final class ConfReader {
                 throw syntaxError(
                         position,
                         SyntaxProblem.MISSING_SEPARATOR,
-                        "a value ends before `%s`, and neither a comma nor a new line follows it.",
+                        "expected a comma or a line break before `%s`.",
                         peek());
             }
             position++;
@@ -261,7 +264,7 @@ public final class ConfReader {
                 position += name.length();
             }
             if (name.isEmpty()) {
-                throw syntaxError(start, SyntaxProblem.INCLUDE_WITHOUT_FILE, "`include` names no file.");
+                throw syntaxError(start, SyntaxProblem.INCLUDE_WITHOUT_FILE, "`include` has no file name.");
             }
             int slash = file.lastIndexOf('/');
             String path = (slash < 0 ? "" : file.substring(0, slash + 1)) + name.replaceFirst("^(\\./)+", "");
@@ -295,7 +298,7 @@ public final class ConfReader {
             Object value = readValueByFirstCharacter(start);
             if (value instanceof String read && read.indexOf('\uFFFD') >= 0) {
                 throw syntaxError(
-                        start, SyntaxProblem.NOT_UTF8, "this value is not UTF-8 text. Save the file as UTF-8.");
+                        start, SyntaxProblem.NOT_UTF8, "this value is not valid UTF-8. Save the file as UTF-8.");
             }
             return value;
         }
@@ -344,7 +347,7 @@ public final class ConfReader {
                     throw syntaxError(
                             start,
                             endsWithBracket ? SyntaxProblem.BRACKET_AFTER_NUMBER : SyntaxProblem.UNCLOSED_LIST,
-                            "the list that begins here has no end.%s",
+                            "this list has no closing `]`.%s",
                             endsWithBracket ? BRACKET_AFTER_NUMBER_HINT : "");
                 }
                 if (peek() == ',') {
@@ -376,7 +379,7 @@ public final class ConfReader {
                 throw syntaxError(
                         start,
                         SyntaxProblem.MALFORMED_NUMBER,
-                        "what begins here is neither a number nor a date. Write a text in quotes.");
+                        "this value is not a valid number or date. Quote it if it is a string.");
             }
             int rest = size.end() + (size.group(1) == null ? 1 : 0);
             String word = text.substring(start, rest) + peekWord(rest);
@@ -454,8 +457,7 @@ public final class ConfReader {
             int end = text.indexOf(closing, position + 1);
             if (end < 0) {
                 String expected = closing.length() == 1 ? "closing `" + closing + "`" : "`)` on a line of its own";
-                throw syntaxError(
-                        position, SyntaxProblem.UNCLOSED_TEXT, "the text that begins here has no %s.", expected);
+                throw syntaxError(position, SyntaxProblem.UNCLOSED_TEXT, "this string has no %s.", expected);
             }
             String inside = text.substring(position + 1, end);
             position = end + closing.length();
@@ -466,7 +468,7 @@ public final class ConfReader {
             position++;
             String value = readEscapedUntil("\"");
             if (position++ == text.length()) {
-                throw syntaxError(start, SyntaxProblem.UNCLOSED_TEXT, "the text that begins here has no closing `\"`.");
+                throw syntaxError(start, SyntaxProblem.UNCLOSED_TEXT, "this string has no closing `\"`.");
             }
             return value;
         }
@@ -494,7 +496,7 @@ public final class ConfReader {
                 throw syntaxError(
                         position - 1,
                         SyntaxProblem.UNKNOWN_ESCAPE,
-                        "nats-server knows no escape `%s`.",
+                        "nats-server does not support the escape sequence `%s`.",
                         "\\" + character);
             }
             position += 2;

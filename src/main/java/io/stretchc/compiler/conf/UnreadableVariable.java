@@ -8,9 +8,8 @@ public record UnreadableVariable(String name, Location firstUse) {
     /** Returns the problem and its remedy. */
     public String describe() {
         return Messages.format("""
-                %s: nats-server cannot read the value of the environment variable `%s`: without quotes, it
-                takes blanks, commas, brackets and `$` in it for a part of the configuration. Put quotes into
-                the value, as in %s='"..."', with a backslash before each `"` and `\\` inside.
-                """, firstUse, name, Messages.sanitize(name));
+                %s: nats-server cannot parse the environment variable `%s`: spaces, commas, brackets and `$` in an
+                unquoted value are read as configuration syntax. Include quotes in the value, as in %s='"..."', and
+                escape each `"` and `\\` inside it with a backslash.""", firstUse, name, Messages.sanitize(name));
     }
 }

@@ -132,8 +132,8 @@ public record OutputDirectory(Path root, String topology) {
         if (!previous.files().containsKey(path) && !text.startsWith(GENERATED_HEADER)) {
             throw new OutputException(
                     Code.FS104,
-                    Messages.format("The file %s is in the way, and stretchc did not write it.", root.resolve(path)),
-                    "Move it elsewhere, or use another `--out`.");
+                    Messages.format("Cannot overwrite %s: stretchc did not generate it.", root.resolve(path)),
+                    "Move the file, or choose another directory with `--out`.");
         }
     }
 
@@ -214,8 +214,8 @@ public record OutputDirectory(Path root, String topology) {
         Manifest manifest = Manifest.parse(text)
                 .orElseThrow(() -> new OutputException(
                         Obstacle.DAMAGED_MANIFEST,
-                        Messages.format("The manifest %s is damaged.", file),
-                        "Restore it, or remove it; without it, no file of a former compile is removed."));
+                        Messages.format("The manifest %s is corrupt.", file),
+                        "Restore it from version control, or delete it. Without it, obsolete files are not removed."));
         if (!manifest.topology().equals(topology)) {
             throw new OutputException(
                     Code.FS102,
@@ -223,8 +223,7 @@ public record OutputDirectory(Path root, String topology) {
                             "The directory %s was compiled from `%s`, not from `%s`.",
                             root, manifest.topology(), topology),
                     Messages.format("""
-    Give the clusters different names or use another `--out`; if the topology file was renamed, write its
-    new name into %s.""", file));
+    Use a different cluster name or `--out` directory. If you renamed the topology file, update `topology` in %s.""", file));
         }
         return manifest;
     }
@@ -292,9 +291,9 @@ public record OutputDirectory(Path root, String topology) {
                 throw new OutputException(
                         Obstacle.SYMBOLIC_LINK,
                         Messages.format(
-                                "The output directory %s is a symbolic link; stretchc never writes through one.",
+                                "The output directory %s is a symbolic link, which stretchc does not follow.",
                                 directory),
-                        "Replace it by a directory, or name its target with `--out`.");
+                        "Replace the link with a directory, or pass its target to `--out`.");
             }
             if (Files.exists(directory) && !Files.isDirectory(directory)) {
                 throw notADirectory(directory.toString());
@@ -305,7 +304,7 @@ public record OutputDirectory(Path root, String topology) {
 
     private OutputException toOutputException(IOException failure) {
         if (failure instanceof AccessDeniedException denied) {
-            return unusable(Obstacle.ACCESS_DENIED, "permission for " + denied.getFile() + " is denied");
+            return unusable(Obstacle.ACCESS_DENIED, "permission denied for " + denied.getFile());
         }
         if (failure instanceof FileAlreadyExistsException exists) {
             return notADirectory(String.valueOf(exists.getFile()));
@@ -322,7 +321,7 @@ public record OutputDirectory(Path root, String topology) {
     private OutputException unusable(Obstacle obstacle, String cause) {
         return new OutputException(
                 obstacle,
-                Messages.format("The output directory %s cannot be used: %s.", root, cause),
-                "Check that it is a directory with write permission, or name another one with `--out`.");
+                Messages.format("Cannot use the output directory %s: %s.", root, cause),
+                "Make it a writable directory, or choose another one with `--out`.");
     }
 }

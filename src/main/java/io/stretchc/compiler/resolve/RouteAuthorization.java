@@ -46,8 +46,9 @@ public final class RouteAuthorization {
     /** Describes how to give the new routes to the variable that holds them. */
     public static String describeVariableUpdate(String variable) {
         return Messages.format("""
-                The addresses of the routes change. Servers read them from the variable `%s`, which only the hosts have:
-                first give it the new list, which stands in each compiled configuration, with the login.""", variable);
+                The route addresses change. Servers read them from the environment variable `%s`, so update it on
+                every host first. Each compiled configuration shows the new list in a comment; fill in the route
+                credentials.""", variable);
     }
 
     /** Returns the environment variable from which servers of a cluster read their routes; empty if there is none. */

@@ -90,7 +90,7 @@ public final class StandbyFactory {
                 .filter(servers -> !servers.isEmpty())
                 .findFirst()
                 .map(servers -> servers.get(servers.size() - 1))
-                .orElseThrow(() -> new IllegalStateException("a cluster without servers needs no reserve"));
+                .orElseThrow(() -> new IllegalStateException("a cluster without servers needs no standby server"));
     }
 
     private boolean isInSite(ServerModel server) {

@@ -52,8 +52,8 @@ public record SchemaCheck(TopologySchema schema) {
         }
         var all = new ArrayList<>(shown);
         Diagnostic last = all.remove(all.size() - 1);
-        String fix = last.fix() + " The schema has " + Messages.formatNumber(omitted)
-                + " more findings, which are not shown; run again after fixing these.";
+        String fix = last.fix() + " Further schema errors not shown: " + Messages.formatNumber(omitted)
+                + ". Fix these, then run the command again.";
         all.add(new Diagnostic(
                 last.code(), last.severity(), last.file(), last.span(), last.message(), fix, last.related()));
         return all;
@@ -79,10 +79,9 @@ public record SchemaCheck(TopologySchema schema) {
         JsonNode value = violation.value();
         if (isSecretPath(at) && value.isValueNode() && !value.isNull()) {
             diagnostics.add(Code.AC105, at, """
-                    The value of `%s` is neither a reference nor a hash; it may be a secret in plain text.
+                    `%s` may contain a plaintext secret: it is neither a reference nor a hash.
 
-                    Write `password` as a mapping with `env`, `file` or `bcrypt` (a whole bcrypt hash).
-                    """, formatPath(at));
+                    Set `password` to a mapping with `env`, `file` or `bcrypt` (a complete bcrypt hash).""", formatPath(at));
             return;
         }
         if (value.isTextual() && Secrets.looksLikeSecret(value.asText())) {
@@ -115,7 +114,7 @@ public record SchemaCheck(TopologySchema schema) {
         List<String> known = violation.knownKeys();
         String fix = NameSuggester.findClosest(key, known)
                 .map(m -> "Did you mean " + Messages.quote(m) + "?")
-                .orElse("Known keys here: " + String.join(", ", known) + ".");
+                .orElse("Valid keys: " + String.join(", ", known) + ".");
         if (key.equals("consumers")
                 && at.parent() != null
                 && at.parent().segment().equals("streams")) {
@@ -123,7 +122,7 @@ public record SchemaCheck(TopologySchema schema) {
                     + " `nats consumer add`.";
         }
         String name = at.parent() == null ? "the file" : Messages.quote(formatPath(at));
-        diagnostics.add(Code.SC101, keyPath, "The key `%s` is unknown in %s.\n\n%s", key, name, fix);
+        diagnostics.add(Code.SC101, keyPath, "Unknown key `%s` in %s.\n\n%s", key, name, fix);
     }
 
     /** Formats a path as users write it, such as {@code sites[0].name}. */

@@ -35,16 +35,16 @@ record SchemaWording(SchemaViolation violation, String name) {
         String quotedValue = Messages.quote(value.isTextual() ? value.asText() : value.toString());
         return switch (violation.keyword()) {
             case "required" ->
-                "The key " + Messages.quote(violation.property()) + " is missing in "
+                "The required key " + Messages.quote(violation.property()) + " is missing in "
                         + (name.isEmpty() ? "the file" : name) + ".";
             case "type" ->
-                (name.isEmpty() ? "The file" : "The value of " + name) + " is " + describeActualType() + ", where "
-                        + describeExpectedType(violation.keywordValue()) + " is expected.";
-            case "minItems", "minProperties" -> describeEntryCount() + ", where at least " + rule + " is expected.";
-            case "maxItems", "maxProperties" -> describeEntryCount() + ", where at most " + rule + " is expected.";
+                (name.isEmpty() ? "The file" : "The value of " + name) + " must be "
+                        + describeExpectedType(violation.keywordValue()) + ", but is " + describeActualType() + ".";
+            case "minItems", "minProperties" -> describeEntryCount() + ", but needs at least " + rule + ".";
+            case "maxItems", "maxProperties" -> describeEntryCount() + ", but allows at most " + rule + ".";
             case "minLength" -> "The value of " + name + " is empty.";
-            case "not" -> "The key " + name + " does not go with the others there.";
-            default -> "The value " + quotedValue + " is not allowed for " + name + ".";
+            case "not" -> "The key " + name + " cannot be combined with the other keys of this entry.";
+            default -> "Invalid value " + quotedValue + " for " + name + ".";
         };
     }
 
@@ -58,14 +58,15 @@ record SchemaWording(SchemaViolation violation, String name) {
             case "type" -> suggestType();
             case "enum", "const" -> suggestChoice();
             case "minItems" -> "Add an entry.";
-            case "maxItems" -> "Remove the surplus entries.";
-            case "minProperties", "maxProperties" -> "Give one of " + Messages.quoteAll(violation.knownKeys()) + ".";
-            case "minimum" -> "Give at least " + rule + ".";
-            case "maximum" -> "Give at most " + rule + ".";
-            case "minLength" -> "Enter a text" + exampleClause(violation.schema()) + ".";
+            case "maxItems" -> "Remove the extra entries.";
+            case "minProperties", "maxProperties" ->
+                "Set exactly one of " + Messages.quoteAll(violation.knownKeys()) + ".";
+            case "minimum" -> "Use a value of at least " + rule + ".";
+            case "maximum" -> "Use a value of at most " + rule + ".";
+            case "minLength" -> "Set a value" + exampleClause(violation.schema()) + ".";
             case "not" ->
-                "Remove it. Clients make the stream of a bucket without it; `history` and `ttl` are for buckets.";
-            case "maxLength" -> "Shorten the text to at most " + rule + " characters.";
+                "Remove it. Buckets do not support all stream settings, and `history` and `ttl` apply only to buckets.";
+            case "maxLength" -> "Shorten the value to at most " + rule + " characters.";
             default -> suggestForm();
         };
     }
@@ -74,7 +75,9 @@ record SchemaWording(SchemaViolation violation, String name) {
         var forms = new ArrayList<String>();
         violation.schema().path("examples").forEach(e -> forms.add(Messages.quote(e.asText())));
         String examples = String.join(" or ", forms.subList(0, Math.min(MAX_EXAMPLES, forms.size())));
-        return examples.isEmpty() ? "See the schema for the required form." : "Use a form such as " + examples + ".";
+        return examples.isEmpty()
+                ? "Run `stretchc explain KEY` to see the required format."
+                : "Use a value such as " + examples + ".";
     }
 
     private String suggestType() {
@@ -88,15 +91,15 @@ record SchemaWording(SchemaViolation violation, String name) {
             return "Remove the quotes.";
         }
         if (value.isNull()) {
-            return "Give " + describeExpectedType(violation.keywordValue()) + exampleClause(violation.schema())
+            return "Set it to " + describeExpectedType(violation.keywordValue()) + exampleClause(violation.schema())
                     + ", or remove the key.";
         }
         return switch (type) {
-            case "boolean" -> "Write `true` or `false`.";
-            case "array" -> "Write a list: a line with `- ` for each entry.";
-            case "object" -> "Write a mapping: a line with `key: value` for each entry.";
+            case "boolean" -> "Use `true` or `false`.";
+            case "array" -> "Use a list, with `- ` before each entry.";
+            case "object" -> "Use a mapping, with one `key: value` per line.";
             default ->
-                "Write " + describeExpectedType(violation.keywordValue()) + exampleClause(violation.schema()) + ".";
+                "Use " + describeExpectedType(violation.keywordValue()) + exampleClause(violation.schema()) + ".";
         };
     }
 
@@ -104,9 +107,9 @@ record SchemaWording(SchemaViolation violation, String name) {
         JsonNode rule = violation.keywordValue();
         List<String> allowed = rule.isArray() ? JsonText.texts(rule) : List.of(rule.asText());
         if (allowed.size() == 1) {
-            return "Write " + Messages.quote(allowed.get(0)) + ".";
+            return "Use " + Messages.quote(allowed.get(0)) + ".";
         }
-        String all = "Allowed: " + String.join(", ", allowed) + ".";
+        String all = "Valid values: " + String.join(", ", allowed) + ".";
         return NameSuggester.findClosest(violation.value().asText(), allowed)
                 .map(m -> "Did you mean " + Messages.quote(m) + "? " + all)
                 .orElse(all);
@@ -132,12 +135,14 @@ record SchemaWording(SchemaViolation violation, String name) {
             case OBJECT, POJO -> "a mapping";
             case BOOLEAN -> "the boolean `" + value.asText() + "`";
             case NUMBER -> "the number " + Messages.quote(value.asText());
-            case STRING, BINARY -> "the text " + Messages.quote(value.asText());
+            case STRING, BINARY -> "the string " + Messages.quote(value.asText());
         };
     }
 
     private static String describeExpectedType(JsonNode types) {
-        return typeNames(types).stream().map(type -> "a " + type).collect(Collectors.joining(" or "));
+        return typeNames(types).stream()
+                .map(type -> (type.equals("integer") ? "an " : "a ") + type)
+                .collect(Collectors.joining(" or "));
     }
 
     /** Returns the names that users read for one type of the schema, or for a list of types. */
@@ -151,9 +156,9 @@ record SchemaWording(SchemaViolation violation, String name) {
             case "array" -> "list";
             case "object" -> "mapping";
             case "boolean" -> "boolean";
-            case "integer" -> "whole number";
+            case "integer" -> "integer";
             case "number" -> "number";
-            default -> "text";
+            default -> "string";
         };
     }
 }

@@ -32,7 +32,7 @@ public record TopologyKey(TopologySchema schema, String name, JsonNode node, boo
         return keywordValues("description").map(JsonNode::asText).findFirst().orElse("");
     }
 
-    /** Describes the type of the value with its limits, such as "whole number from 1 to 5". */
+    /** Describes the type of the value with its limits, such as "integer from 1 to 5". */
     public String type() {
         return describeType(node) + describeLimit("minimum", " from ") + describeLimit("maximum", " to ");
     }
@@ -45,7 +45,7 @@ public record TopologyKey(TopologySchema schema, String name, JsonNode node, boo
                 .map(t -> String.join(" or ", SchemaWording.typeNames(t)))
                 .orElse(SchemaWording.typeName("object"));
         JsonNode entries = schema.items(value);
-        return entries.isMissingNode() ? types : "list, each entry a " + describeType(entries);
+        return entries.isMissingNode() ? types : "list(" + describeType(entries) + ")";
     }
 
     private String describeLimit(String keyword, String preposition) {

@@ -61,9 +61,9 @@ final class TreeBuilder {
                     ? "expand into more than " + Messages.formatNumber(MAX_NODES) + " values"
                     : "nest mappings and lists more than " + YamlReader.MAX_DEPTH + " levels deep";
             report(Code.YM104, span(root), """
-                    The aliases of this document %s.
+                    The aliases in this document %s.
 
-                    Remove the nested anchors; put common values into `defaults`.""", limit);
+                    Remove the nested anchors, and put shared values in `defaults`.""", limit);
         }
         boolean isRejected = diagnostics.stream().anyMatch(d -> d.code() == Code.YM104);
         return new Result<>(isRejected ? null : new SourceDocument(file, converted.node), diagnostics);
@@ -98,10 +98,9 @@ final class TreeBuilder {
         boolean isImplicit = tag.equals(Tag.STR) || tag.equals(Tag.MAP) || tag.equals(Tag.SEQ);
         if (!isImplicit) {
             report(Code.YM105, span(node), """
-                    The type tag `%s` has no meaning here.
+                    The YAML tag `%s` is not supported.
 
-                    Remove the tag; to make a value text, put it in quotes.
-                    """, tag.getValue().replaceFirst("^" + Tag.PREFIX, "!!"));
+                    Remove the tag. To force a string, quote the value.""", tag.getValue().replaceFirst("^" + Tag.PREFIX, "!!"));
         }
     }
 
@@ -137,9 +136,9 @@ final class TreeBuilder {
         for (NodeTuple tuple : node.getValue()) {
             if (!(tuple.getKeyNode() instanceof ScalarNode keyNode)) {
                 report(Code.YM103, span(tuple.getKeyNode()), """
-                        A key must be a single word or text, not a list or mapping.
+                        A key must be a string, not a list or a mapping.
 
-                        Write `key: value`.""");
+                        Use `key: value`.""");
                 continue;
             }
             Scalar key = convertScalar(keyNode);
@@ -175,19 +174,19 @@ final class TreeBuilder {
             sequence.items().forEach(i -> merge(i, into));
         } else {
             report(Code.YM103, value.span(), """
-                    Only a mapping, or a list of mappings, can be merged with `<<`.
+                    `<<` can merge only a mapping or a list of mappings.
 
-                    Use an alias that names a mapping.""");
+                    Use an alias that refers to a mapping.""");
         }
     }
 
     private void reportDuplicateKey(Scalar key, Scalar first) {
-        var related = List.of(new Diagnostic.Related(file, first.span(), "the first one"));
+        var related = List.of(new Diagnostic.Related(file, first.span(), "first occurrence"));
         int line = first.span().line();
         diagnostics.add(Diagnostic.of(Code.YM103, file, key.span(), related, """
-                The key `%s` appears twice in this mapping, first on line %s.
+                Duplicate key `%s`, first set on line %s.
 
-                Keep one of the two.""", key.text(), line));
+                Remove one of the two.""", key.text(), line));
     }
 
     @FormatMethod

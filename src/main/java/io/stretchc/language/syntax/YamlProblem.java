@@ -32,28 +32,27 @@ final class YamlProblem {
                     Anchor.PROBLEM,
                     "",
                     "The file contains more than one document.",
-                    "Keep one document; remove the `---` before the others."),
-            new Wording(
-                    "mapping values are not allowed", Anchor.PROBLEM, "", "A colon appears where no key can be.", """
-                    Quote a value that contains a colon followed by a space; otherwise check the indentation, and that
-                    the key before it has its colon."""),
+                    "Keep one document, and remove the `---` separators."),
+            new Wording("mapping values are not allowed", Anchor.PROBLEM, "", "Unexpected colon.", """
+                    Quote any value that contains a colon followed by a space. Otherwise, check the indentation, and
+                    that the previous key has a colon."""),
             new Wording(
                     "expected <block end>, but found '<scalar>'",
                     Anchor.PROBLEM,
                     "",
-                    "Text follows a value that has already ended.",
-                    "Quote the whole value; inside single quotes, write a quote as `''`."),
+                    "Unexpected text after the end of a value.",
+                    "Quote the entire value. Inside single quotes, escape a quote as `''`."),
             new Wording(
                     "expected <block end>",
                     Anchor.PROBLEM,
-                    "the mapping or list before it starts here",
-                    "The indentation matches none of the lines above.",
+                    "the enclosing mapping or list starts here",
+                    "The indentation does not match any enclosing level.",
                     "Start all keys of a mapping, and all dashes of a list, in the same column."),
             new Wording(
                     "unexpected end of stream",
                     Anchor.CONTEXT_START,
                     "",
-                    "The quoted text that starts here does not end.",
+                    "This string has no closing quote.",
                     "Add the closing quote."),
             new Wording(
                     "^could not find expected ':'",
@@ -66,13 +65,13 @@ final class YamlProblem {
                     Anchor.PROBLEM,
                     "",
                     "The file ends inside brackets.",
-                    "Close the bracket that was opened before."),
+                    "Add the missing closing bracket."),
             new Wording(
                     "^expected the node content",
                     Anchor.PROBLEM,
                     "",
-                    "No value can start here.",
-                    "Look for a bracket that is not closed, or put the value in quotes."),
+                    "Expected a value here.",
+                    "Check for an unclosed bracket, or quote the value."),
             new Wording(
                     "<stream end>",
                     Anchor.CONTEXT_START,
@@ -83,31 +82,31 @@ final class YamlProblem {
                     "^expected ',' or ",
                     Anchor.PROBLEM,
                     "opened here",
-                    "A comma or the closing bracket is missing before this.",
+                    "Expected a comma or a closing bracket here.",
                     "Separate entries with commas, and close with `}` or `]`."),
             new Wording(
                     "^found character '`' that cannot start any token",
                     Anchor.PROBLEM,
                     "",
                     "A value cannot start with a backtick.",
-                    "Remove the lines with three backticks, which belong to Markdown, or put the value in quotes."),
+                    "Remove the Markdown code fence, or quote the value."),
             new Wording(
                     "^found character '[^']*TAB.*' that cannot start any token",
                     Anchor.PROBLEM,
                     "",
-                    "A tab is used where YAML allows only spaces.",
+                    "YAML does not allow a tab here.",
                     "Indent with spaces."),
             new Wording(
                     "^found character '(.*?)' that cannot start any token",
                     Anchor.PROBLEM,
                     "",
                     "A value cannot start with `{}`.",
-                    "Put the value in quotes."),
+                    "Quote the value."),
             new Wording(
                     "^found unknown escape character (.)",
                     Anchor.PROBLEM,
                     "",
-                    "The escape `\\{}` has no meaning in double quotes.",
+                    "The escape `\\{}` is not valid in double quotes.",
                     "Write `\\\\` for a backslash, or use single quotes, which have no escapes."),
             new Wording(
                     "^found undefined alias (\\S+)$",
@@ -119,8 +118,8 @@ final class YamlProblem {
                     "(?s)^(.*)$",
                     Anchor.PROBLEM,
                     "",
-                    "The YAML cannot be read: {}.",
-                    "Check the indentation and the quotes around this place."));
+                    "Invalid YAML: {}.",
+                    "Check the indentation and quotes near this position."));
 
     /** Which of SnakeYAML's two positions a diagnostic points at. */
     private enum Anchor {
@@ -151,7 +150,7 @@ final class YamlProblem {
         String problem = String.valueOf(error.getMessage());
         return problem.contains("Nesting Depth")
                 ? "Mappings and lists are nested more than " + YamlReader.MAX_DEPTH + " levels deep."
-                : "The YAML cannot be read: " + Messages.sanitize(problem) + ".";
+                : "Invalid YAML: " + Messages.sanitize(problem) + ".";
     }
 
     /** Text copied from a web page often has spaces such as U+00A0, which look normal but are letters to YAML. */
@@ -168,10 +167,10 @@ final class YamlProblem {
                 var span = new Span(firstLine + i, column, firstLine + i, column + 1);
                 String codePoint = "U+%04X".formatted((int) space.group(1).charAt(0));
                 return Optional.of(Diagnostic.of(Code.YM101, file, span, List.of(), """
-                        The space %s stands where YAML needs an ordinary space.
+                        YAML requires a regular space here, but found %s.
 
-                        Delete it, and type a space if one is missing. Text copied from a web page often has more such
-                        spaces.""", codePoint));
+                        Replace it with a regular space. Text copied from a web page often contains several of these
+                        characters.""", codePoint));
             }
         }
         return Optional.empty();

@@ -61,9 +61,9 @@ public final class YamlReader {
             Node node = new Composer(parser, new StringOnlyResolver(), options).getSingleNode();
             if (node == null) {
                 return failure(file, Code.YM102, Span.START, """
-                        The file contains no document.
+                        The file is empty or contains only comments.
 
-                        Run `stretchc init` to create a first topology.""");
+                        Run `stretchc init` to create a topology.""");
             }
             return new TreeBuilder(file).build(node);
         } catch (MarkedYAMLException e) {
@@ -91,10 +91,9 @@ public final class YamlReader {
                         Code.YM106,
                         line,
                         """
-                        This line has %s characters; the limit is %s.
+                        This line has %s characters, but the limit is %s.
 
-                        Check that this file is a topology, and break the line.
-                        """,
+                        Check that this file is a topology, and split the line.""",
                         Messages.formatNumber(length),
                         Messages.formatNumber(MAX_LINE_LENGTH)));
             }
@@ -116,19 +115,17 @@ public final class YamlReader {
         Span at = positionOf(text, text.codePointCount(0, lineBreak.start()));
         String upperHex = lowerHex.toUpperCase(Locale.ROOT);
         return Optional.of(failure(file, Code.YM101, at, """
-                The character U+%s ends a line in YAML 1.1, but not in YAML 1.2.
+                The character U+%s is ambiguous: it is a line break in YAML 1.1, but not in YAML 1.2.
 
-                Remove the character; in double quotes, write it as `\\u%s`.
-                """, upperHex, lowerHex));
+                Remove it, or escape it in double quotes as `\\u%s`.""", upperHex, lowerHex));
     }
 
     /** Returns the result for a file that exceeds the size limit. */
     public static Result<SourceDocument> tooLarge(String file) {
         return failure(file, Code.YM106, Span.START, """
-                The file is larger than the limit of %s MB.
+                The file exceeds the limit of %s MB.
 
-                Check that this file is a topology, and put common values into `defaults`; a topology of 1,000 servers
-                takes less than 1 MB.""", MAX_CHARACTERS / (1024 * 1024));
+                Check that this file is a topology, and put shared values in `defaults`.""", MAX_CHARACTERS / (1024 * 1024));
     }
 
     @FormatMethod

@@ -27,7 +27,7 @@ class RecoveryAdviceTest {
                 + "    stand_ins: [{ for: a_1, host: h6 }, { for: a_2, host: h7 }]\n";
 
         assertThat(Findings.only(topology, Code.QM104).fix())
-                .contains("`stretchc plan --stop`", "QM104")
+                .contains("`stretchc plan --drain`", "QM104")
                 .doesNotContain("META.RESCUE");
     }
 

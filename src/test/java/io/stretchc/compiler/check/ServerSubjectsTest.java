@@ -29,7 +29,7 @@ class ServerSubjectsTest {
     void streamOnAllSubjectsMayHaveOnlyOneReplica() {
         assertThatFindings(">", ", no_ack: true, replicas: 3")
                 .singleElement()
-                .satisfies(message -> assertThat(Findings.values(message)).contains("S", "3"));
+                .satisfies(message -> assertThat(Findings.values(message)).contains("APP/S", "3"));
     }
 
     private static ListAssert<String> assertThatFindings(String subject, String more) {

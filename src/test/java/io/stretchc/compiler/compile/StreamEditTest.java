@@ -131,7 +131,7 @@ class StreamEditTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'deny_purge':true | allow_rollup: true | `deny_purge: true` cannot be combined with `allow_rollup_hdrs: true`
             'allow_msg_counter':true | discard: new | `discard: new` cannot be combined with `allow_msg_counter: true`
-            'allow_msg_schedules':true,'allow_rollup_hdrs':true | allow_rollup: false | `allow_msg_schedules: true` does not allow the default of `allow_rollup_hdrs`
+            'allow_msg_schedules':true,'allow_rollup_hdrs':true | allow_rollup: false | `allow_msg_schedules: true` requires a non-default value of `allow_rollup_hdrs`
             'sealed':true | max_age: 1h | `max_age` of a sealed stream cannot change
             """)
     void changeThatIsIncompatibleWithAnUnchangedSettingIsReported(String live, String declared, String reason) {
