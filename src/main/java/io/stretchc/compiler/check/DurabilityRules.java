@@ -42,7 +42,8 @@ final class DurabilityRules implements Rule {
                 ? "Set `defaults.sync_interval` to `always` or a short interval"
                 : "Upgrade to nats-server 2.10 or later (" + version + " has no `sync_interval`)";
         diagnostics.add(Code.DU101, path, """
-                Up to %s of acknowledged messages can be lost if %s loses power: `sync_interval` is not set on %s.
+                Up to %s of acknowledged messages can be lost if %s loses power: `sync_interval` is left at its
+                default on %s.
 
                 %s, or add DU101 to `accept`.""", interval, failureDomain, servers, remedy);
     }
