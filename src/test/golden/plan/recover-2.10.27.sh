@@ -1,39 +1,36 @@
 #!/bin/sh
-# Recover without us, which is gone for good
-# plan sha256:2b02f6d63fd31d33840e2e9f19aed02bf5cb621743e49bfbe05ec289d99d703f
-# ! The stream `usr3` of `APP` has no copy left and is not created anew: the topology does not declare it. Delete it, and restore it from a backup. Until then it does not answer.
-# ! Without a meta leader, no server lists streams without a copy on a survivor: those that the topology does not declare are not in this plan.
-# ! Once there is a leader, `apply` looks for streams without a copy before it removes any server. If there are any that this loss report does not name, it stops. Then make a new plan, which continues from there.
-# ! 1 stream has a single replica, on a survivor, and is not affected; no other server has it: `APP/r1em`.
-# ! Where the cluster stands still, `apply` may do more than these steps: start a server once more; scale a stream or consumer, and back; elect a leader again; send the settings of a stream again; remove a server again.
+# Fail over from site us (permanently lost)
+# plan sha256:a4584dccdec934e30bb5fa13b7bb05121cfff924054bc1bd00f3c0a9b6257c86
+# Warning: Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable.
+# Warning: Undeclared streams with all replicas on the lost servers cannot be detected yet, and are not in this plan. If `apply` finds one, it stops before removing any peer: create a new plan to continue.
 SYSTEM=--context=admin
 CLUSTER=STRETCH
-[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-2b02f6d63fd3.progress
+[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-a4584dccdec9.progress
 set -u
 
-fail() { printf 'stopped: %s\n' "$1" >&2; exit 5; }
+fail() { printf 'Error: %s\n' "$1" >&2; exit 5; }
 for tool in awk grep nats rm sed; do
-  command -v "$tool" > /dev/null || fail "the tool $tool is missing"
+  command -v "$tool" > /dev/null || fail "$tool is not installed"
 done
 say() { printf '\n== %s\n' "$1"; }
-# person TEXT: asks the person to do it, and waits for the answer
-person() {
-  printf '   %s\n   Type done when you have done it: ' "$1"
-  read -r answer || fail 'no answer'
-  [ "$answer" = done ] || fail 'the answer was not `done`'
+# manual_step TEXT: asks the operator to perform a step, and waits for the confirmation
+manual_step() {
+  printf '   %s\n   Type done to continue: ' "$1"
+  read -r answer || fail 'the manual step was not confirmed: no input'
+  [ "$answer" = done ] || fail 'the manual step was not confirmed: expected `done`'
 }
 # confirm CONDITION HINT: asks the operator to check a condition that this script cannot check
-confirm() { person "Check that $1. $2"; }
+confirm() { manual_step "Check that $1. $2"; }
 # PROGRESS has the ids of the finished steps, so that the next run resumes after them. The last step removes it.
-true >> "$PROGRESS" || fail "$PROGRESS cannot be written. Put PROGRESS=FILE before the command"
+true >> "$PROGRESS" || fail "cannot write $PROGRESS. Set PROGRESS to a writable file"
 # begin ID TITLE: announces a step; fails if an earlier run has finished it
 begin() {
   say "$2"
   grep -qxF -e "$1" "$PROGRESS" || return 0
-  printf '   Finished by an earlier run, according to %s.\n' "$PROGRESS"
+  printf '   Skipped: an earlier run completed this step (recorded in %s).\n' "$PROGRESS"
   return 1
 }
-finish() { printf '%s\n' "$1" >> "$PROGRESS" || fail "$PROGRESS cannot be written"; }
+finish() { printf '%s\n' "$1" >> "$PROGRESS" || fail "cannot write $PROGRESS"; }
 # accepted nats request ...: the CLI exits with 0 even if the response is an error
 accepted() {
   response=$("$@") || return 1
@@ -41,7 +38,7 @@ accepted() {
   ! printf '%s' "$response" | grep -qF '"error":{'
 }
 # keeping_metadata CONTEXT STREAM COMMAND...: runs `nats stream edit`. Its --metadata options replace all keys, so they
-# are left out if the stream has got keys of its own since the plan was made
+# are left out if other keys were added to the stream after the plan was created
 keeping_metadata() {
   config=$(nats stream info --json "$1" -- "$2" 2>/dev/null) || return 1
   shift 2
@@ -59,7 +56,7 @@ step_down() {
   tries=0
   until applied; do
     tries=$((tries + 1))
-    [ "$tries" -le 20 ] || fail 'the leader did not move'
+    [ "$tries" -le 20 ] || fail 'the leader did not move after 20 step-downs'
     "$@"
     sleep 2
   done
@@ -69,7 +66,7 @@ await() {
   seconds=$1; what=$2; shift 2
   limit=$(($(date +%s) + seconds))
   until "$@"; do
-    [ "$(date +%s)" -lt "$limit" ] || fail "this did not happen within $seconds s: $what. Find out why, fix it, then run this script again"
+    [ "$(date +%s)" -lt "$limit" ] || fail "timed out after $seconds s waiting for: $what. Fix the cause, then run this script again"
     sleep 1
   done
 }
@@ -82,10 +79,10 @@ ours() {
       return substr(rest, 1, index(rest, "\"") - 1)
     }
     { line[NR] = $0; domain[NR] = text("\"domain\":\"") }
-    text("\"cluster\":\"") == ENVIRON["CLUSTER"] { home[domain[NR]] = 1 }
-    END { for (i = 1; i <= NR; i++) if (domain[i] in home) print line[i] }'
+    text("\"cluster\":\"") == ENVIRON["CLUSTER"] { own[domain[NR]] = 1 }
+    END { for (i = 1; i <= NR; i++) if (domain[i] in own) print line[i] }'
 }
-# meta: the report of the meta leader, if one server claims to be it and enough members answer to follow it;
+# meta: the report of the meta leader, if one server claims leadership and a quorum of peers is up;
 # else fails with 1, or with 10 when no server names a leader, or 11 when only other servers name one
 meta() {
   ours | awk '
@@ -117,9 +114,9 @@ meta() {
     }'
 }
 led() { meta > /dev/null; }
-# unled: servers answer, and none claims to be the meta leader
+# unled: servers are up, and none claims to be the meta leader
 unled() { meta > /dev/null; case $? in 10 | 11) return 0 ;; *) return 1 ;; esac; }
-# leaderless: servers answer, and none names a meta leader
+# leaderless: servers are up, and none names a meta leader
 leaderless() { meta > /dev/null; [ $? -eq 10 ]; }
 # member NAME: the meta leader is that server, or lists it
 member() { meta | grep -qF "\"name\":\"$1\""; }
@@ -133,9 +130,9 @@ without() {
   seen=$(meta) || return 1
   ! printf '%s' "$seen" | grep -qF "\"name\":\"$1\""
 }
-# everyone: the reports of all servers that answer within two seconds
+# everyone: the reports of all servers that respond within two seconds
 everyone() { nats server request jetstream --timeout=2s "$SYSTEM" 9999 2>/dev/null; }
-# report NAME: the report of that server; fails if it does not answer
+# report NAME: the report of that server; fails if it is unreachable
 report() { everyone | grep -F "\"server\":{\"name\":\"$1\""; }
 # listed REPORTS NAME...: there is a report of each of them
 listed() {
@@ -144,20 +141,20 @@ listed() {
     printf '%s' "$reports" | grep -qF "\"server\":{\"name\":\"$name\"" || return 1
   done
 }
-# running NAME...: all of them answer
+# running NAME...: all of them are up
 running() { listed "$(everyone)" "$@"; }
-# answering NAME...: all of them answer, with JetStream enabled
-answering() { listed "$(everyone | grep -vF '"disabled":true')" "$@"; }
-# switched_off NAME: it answers, with JetStream disabled
+# jetstream_up NAME...: all of them are up, with JetStream enabled
+jetstream_up() { listed "$(everyone | grep -vF '"disabled":true')" "$@"; }
+# switched_off NAME: it is up, with JetStream disabled
 switched_off() { report "$1" | grep -qF '"disabled":true'; }
-# runs_version NAME VERSION: it answers, and runs that version
+# runs_version NAME VERSION: it is up, and runs that version
 runs_version() { report "$1" | grep -qF "\"ver\":\"$2\""; }
-# restarted NAME ID: it answers with JetStream enabled, and no longer has that server id
+# restarted NAME ID: it is up with JetStream enabled, and no longer has that server id
 restarted() { report "$1" | grep -vF '"disabled":true' | grep -qvF "\"id\":\"$2\""; }
-# silent NAME...: servers answer, but none of these, within two seconds
-silent() {
+# unreachable NAME...: other servers are up, but none of these responds within two seconds
+unreachable() {
   seen=$(everyone)
-  printf '%s' "$seen" | grep -qF '"server":{' || fail 'no server answers'
+  printf '%s' "$seen" | grep -qF '"server":{' || fail 'no server is reachable'
   for name in "$@"; do
     printf '%s' "$seen" | grep -qF "\"server\":{\"name\":\"$name\"" && return 1
   done
@@ -171,9 +168,9 @@ gone() {
   "$@"
   without "$leaving"
 }
-# quietly NAME COMMAND...: runs the command, unless that server answers
-quietly() {
-  silent "$1" || fail "$1 answers: a server that answers must not be removed"
+# if_unreachable NAME COMMAND...: runs the command, unless that server is up
+if_unreachable() {
+  unreachable "$1" || fail "server $1 is up, so it must not be removed"
   shift
   "$@"
 }
@@ -193,7 +190,7 @@ joined() {
       -e "\"name\":\"$name\",\"current\":true,\"active\"" || return 1
   done
 }
-# natural: servers answer, and no quorum is lowered
+# natural: servers are up, and no quorum is lowered
 natural() {
   seen=$(ours) || return 1
   printf '%s' "$seen" | grep -q '"meta_cluster"' || return 1
@@ -231,13 +228,13 @@ keeping() {
     /}/ { counted = behind = 0 }
     END { print keep + 0 }')
 }
-# whole REPLICAS LAST_SEQUENCE nats stream info ...: it has so many replicas, and all keep up
-whole() {
+# fully_replicated REPLICAS LAST_SEQUENCE nats stream info ...: it has that many replicas, and all keep up
+fully_replicated() {
   others=$(($1 - 1)); wanted=$2; shift 2
   keeping "$@" || return 1
   [ "$replicas" -eq "$others" ] && [ "$keep" -eq "$others" ] && [ "$at" -ge "$wanted" ]
 }
-# most MEMBERS LAST_SEQUENCE nats stream info ...: at least so many replicas keep up
+# most MEMBERS LAST_SEQUENCE nats stream info ...: at least that many replicas keep up
 most() {
   others=$(($1 - 1)); wanted=$2; shift 2
   keeping "$@" || return 1
@@ -255,10 +252,10 @@ led_by() {
   leader=$1; shift
   info "$@" | grep -qF "\"leader\": \"$leader\""
 }
-# no_consumers nats stream info ...: the stream answers, and has no consumer
+# no_consumers nats stream info ...: the stream is available, and has no consumer
 no_consumers() { info "$@" | grep -Eq '^ *"consumer_count": 0,?$'; }
 # replicas ACCOUNT STREAM: a line for each server that holds the stream, whether it has a leader or not: the server,
-# its last sequence, the configured number of replicas and the placement tags, separated by tabs. Fails if no server answers.
+# its last sequence, the configured number of replicas and the placement tags, separated by tabs. Fails if no server is reachable.
 replicas() {
   ours --account="$1" --streams --config | STREAM=$2 awk '
     function after(from, key, at) { return (at = index(from, key)) ? substr(from, at + length(key)) : "" }
@@ -282,12 +279,12 @@ held_by() {
     $1 == ENVIRON["SERVER"] && $2 + 0 >= wanted + 0 { found = 1 }
     END { exit !found }'
 }
-# never_written ACCOUNT STREAM: servers answer, and none of them has or had a message of the stream
+# never_written ACCOUNT STREAM: servers are up, and none of them has or had a message of the stream
 never_written() {
   seen=$(replicas "$1" "$2") || return 1
   printf '%s\n' "$seen" | awk -F '\t' '$2 + 0 > 0 { written = 1 } END { exit written }'
 }
-# scaled REPLICAS ACCOUNT STREAM: the stream is configured with so many replicas
+# scaled REPLICAS ACCOUNT STREAM: the stream is configured with that many replicas
 scaled() { replicas "$2" "$3" | awk -F '\t' -v wanted="$1" '$3 == wanted { found = 1 } END { exit !found }'; }
 # placed TAGS ACCOUNT STREAM: the stream is configured with exactly these tags, given as the entries of a JSON list
 placed() {
@@ -301,151 +298,151 @@ placed() {
     END { exit !found }'
 }
 
-# census: Before anything is done, it must be clear which servers answer.
-if begin census 'Count the servers that answer'; then
+# census: Checks that the expected servers are up before any change is made.
+if begin census 'Preflight check'; then
   nats server list --context=admin
   nats server report jetstream --sort=name --context=admin
-  holds() { answering emea_1 emea_2 emea_3; }
-  await 30 '`emea_1`, `emea_2`, `emea_3` answer' holds
-  holds() { silent us_1 us_1.1 us_2 us_2.1 us_3 us_3.1 us_4; }
-  await 30 'no answer from `us_1`, `us_1.1`, `us_2`, `us_2.1`, `us_3`, `us_3.1`, `us_4`' holds
+  holds() { jetstream_up emea_1 emea_2 emea_3; }
+  await 30 '`emea_1`, `emea_2`, `emea_3` are up' holds
+  holds() { unreachable us_1 us_1.1 us_2 us_2.1 us_3 us_3.1 us_4; }
+  await 30 '`us_1`, `us_1.1`, `us_2`, `us_2.1`, `us_3`, `us_3.1`, `us_4` are unreachable' holds
   finish census
 fi
 
-# attest-us: From outside, a site that is cut off looks like one that is dead, and the next steps let the survivors decide without it. If the site is alive, it goes on acknowledging messages, and these are lost in the end.
-if begin attest-us 'Attest that us is dead or fenced'; then
-  silent us_1 us_1.1 us_2 us_2.1 us_3 us_3.1 us_4 || fail 'a server answers that must be down before this step: us_1 or us_1.1 or us_2 or us_2.1 or us_3 or us_3.1 or us_4'
-  person 'somebody who can see the site confirms that its servers are gone for good, or cut off for good'
+# attest-us: Failing over from servers that are only partitioned causes split-brain: they keep acknowledging messages, which are later lost. stretchc cannot tell a partition from an outage.
+if begin attest-us 'Confirm that the unreachable servers are down or fenced'; then
+  unreachable us_1 us_1.1 us_2 us_2.1 us_3 us_3.1 us_4 || fail 'this step is unsafe because a server that must be down is up: us_1 or us_1.1 or us_2 or us_2.1 or us_3 or us_3.1 or us_4'
+  manual_step 'check directly, not through NATS, that the servers are permanently down, or fenced so that they cannot restart or reconnect'
   finish attest-us
 fi
 
-# copy-stores: They hold the only copies of streams that lost their majority, until those streams have moved.
-if begin copy-stores 'Copy the stores of emea_1'; then
-  holds() { answering emea_1; }
-  await 600 '`emea_1` answers' holds
-  person 'copy the store directory of each of these servers while it runs; do not stop it: emea_1. Follow symbolic links (`cp -aL`), and check that no copy is empty.'
+# copy-stores: These stores have the last replicas of streams that lost their quorum.
+if begin copy-stores 'Back up the JetStream store of emea_1'; then
+  holds() { jetstream_up emea_1; }
+  await 600 '`emea_1` is up' holds
+  manual_step 'copy the store directory of each of these servers, without stopping the server: emea_1. Follow symbolic links (`cp -aL`), and check that no copy is empty.'
   finish copy-stores
 fi
 
-# start-emea_4: Its vote replaces a lost one.
-if begin start-emea_4 'Start the arbiter emea_4 in emea, with an empty store'; then
-  applied() { answering emea_4; }
+# start-emea_4: The arbiter's vote helps the meta group regain its quorum.
+if begin start-emea_4 'Start arbiter emea_4 in site emea (empty store)'; then
+  applied() { jetstream_up emea_4; }
   if ! applied; then
-    holds() { answering emea_1 emea_2 emea_3; }
-    await 600 '`emea_1`, `emea_2`, `emea_3` answer' holds
-    silent us_1 us_1.1 us_2 us_2.1 us_3 us_3.1 us_4 || fail 'a server answers that must be down before this step: us_1 or us_1.1 or us_2 or us_2.1 or us_3 or us_3.1 or us_4'
-    person 'in emea, as emea_4: start `nats-server -c OUT/STRETCH/arbiters/emea_4.conf`, where OUT is the output directory of `stretchc compile` or `stretchc arbiter`; its store is ./data/emea_4. The store must be empty or missing: rename an old one first.'
+    holds() { jetstream_up emea_1 emea_2 emea_3; }
+    await 600 '`emea_1`, `emea_2`, `emea_3` are up' holds
+    unreachable us_1 us_1.1 us_2 us_2.1 us_3 us_3.1 us_4 || fail 'this step is unsafe because a server that must be down is up: us_1 or us_1.1 or us_2 or us_2.1 or us_3 or us_3.1 or us_4'
+    manual_step 'in site emea, as emea_4: start `nats-server -c OUT/STRETCH/arbiters/emea_4.conf`, where OUT is the output directory of `stretchc compile` or `stretchc arbiter`; its store directory is ./data/emea_4. The store directory must be empty or absent: rename an existing one first.'
   fi
-  holds() { answering emea_4; }
-  await 600 '`emea_4` answers' holds
+  holds() { jetstream_up emea_4; }
+  await 600 '`emea_4` is up' holds
   finish start-emea_4
 fi
 
-# await-leader: The first answers after an election may still fail. Only a server that claims to be the leader itself counts.
-if begin await-leader 'Wait for a meta leader'; then
+# await-leader: Requests can fail until the election is complete.
+if begin await-leader 'Wait for the election of a meta leader'; then
   holds() { led; }
-  await 180 'one server claims to be the meta leader, and enough members answer to follow it' holds
+  await 180 'the meta group has one leader and a quorum' holds
   finish await-leader
 fi
 
-# move-APP-foo: It has 1 of 3 copies left and no leader. Up to nats-server 2.14, streams move before dead members are removed: the other order blocked streams for good.
-if begin move-APP-foo 'Move the stream foo of APP to dc:2'; then
+# move-APP-foo: The stream has no quorum (1/3 replicas). Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently.
+if begin move-APP-foo 'Move stream APP/foo to placement dc:2'; then
   applied() { placed '"dc:2"' APP foo; }
   if ! applied; then
     holds() { led; }
-    await 60 'one server claims to be the meta leader, and enough members answer to follow it' holds
+    await 60 'the meta group has one leader and a quorum' holds
     holds() { held_by emea_1 5 APP foo; }
-    await 60 '`emea_1` holds the stream `foo` up to sequence 5' holds
-    await 60 'Move the stream foo of APP to dc:2' nats stream edit -f --tag=dc:2 --context=APP foo
+    await 60 '`emea_1` has a replica of `APP/foo` up to sequence 5' holds
+    await 60 'Move stream APP/foo to placement dc:2' nats stream edit -f --tag=dc:2 --context=APP foo
   fi
   holds() { placed '"dc:2"' APP foo; }
-  await 60 'the stream `foo` has the placement `dc:2`' holds
+  await 60 'stream `APP/foo` has the placement tags `dc:2`' holds
   finish move-APP-foo
 fi
 
-# move-APP-em2: It accepts writes, but lacks a replica that its placement cannot provide. Up to nats-server 2.14, streams move before dead members are removed: the other order blocked streams for good.
-if begin move-APP-em2 'Move the stream em2 of APP to dc:2'; then
+# move-APP-em2: The stream accepts writes, but its placement has too few servers for all replicas. Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently.
+if begin move-APP-em2 'Move stream APP/em2 to placement dc:2'; then
   applied() { placed '"dc:2"' APP em2; }
   if ! applied; then
     holds() { led; }
-    await 60 'one server claims to be the meta leader, and enough members answer to follow it' holds
+    await 60 'the meta group has one leader and a quorum' holds
     holds() { held_by emea_2 5 APP em2; }
-    await 60 '`emea_2` holds the stream `em2` up to sequence 5' holds
-    await 60 'Move the stream em2 of APP to dc:2' keeping_metadata --context=APP em2 nats stream edit -f --tag=dc:2 --metadata=stretchc.former_tags=ha:2 --metadata=stretchc.given_tags=dc:2 --context=APP em2
+    await 60 '`emea_2` has a replica of `APP/em2` up to sequence 5' holds
+    await 60 'Move stream APP/em2 to placement dc:2' keeping_metadata --context=APP em2 nats stream edit -f --tag=dc:2 --metadata=stretchc.former_tags=ha:2 --metadata=stretchc.given_tags=dc:2 --context=APP em2
   fi
   holds() { placed '"dc:2"' APP em2; }
-  await 60 'the stream `em2` has the placement `dc:2`' holds
+  await 60 'stream `APP/em2` has the placement tags `dc:2`' holds
   finish move-APP-em2
 fi
 
-# await-APP-foo: The plan continues only when all copies of the stream are complete.
-if begin await-APP-foo 'Wait until the stream foo of APP is whole'; then
-  holds() { whole 3 5 nats stream info --context=APP foo; }
-  await 60 'the stream `foo` has a leader and 3 replicas, all current, up to sequence 5 or later, and no durable consumer lacks a leader or a current replica' holds
-  no_consumers nats stream info --context=APP foo || confirm 'the stream `foo` has a leader and 3 replicas, all current, up to sequence 5 or later, and no durable consumer lacks a leader or a current replica' 'The stream is checked; for its consumers, see `nats consumer report --context=APP foo`.'
+# await-APP-foo: The stream must be fully replicated before the failover continues.
+if begin await-APP-foo 'Wait until stream APP/foo is fully replicated'; then
+  holds() { fully_replicated 3 5 nats stream info --context=APP foo; }
+  await 60 'stream `APP/foo` has a leader and 3 current replicas at sequence 5 or later, and its durable consumers are fully replicated' holds
+  no_consumers nats stream info --context=APP foo || confirm 'stream `APP/foo` has a leader and 3 current replicas at sequence 5 or later, and its durable consumers are fully replicated' 'This script checked the stream. Check its consumers with `nats consumer report --context=APP foo`.'
   holds() { off us_1 nats stream info --context=APP foo && off us_2 nats stream info --context=APP foo; }
-  await 60 'the stream `foo` has no replica on `us_1`, `us_2`' holds
+  await 60 'stream `APP/foo` has no replica on `us_1`, `us_2`' holds
   finish await-APP-foo
 fi
 
-# await-APP-em2: The plan continues only when all copies of the stream are complete.
-if begin await-APP-em2 'Wait until the stream em2 of APP is whole'; then
-  holds() { whole 3 5 nats stream info --context=APP em2; }
-  await 60 'the stream `em2` has a leader and 3 replicas, all current, up to sequence 5 or later, and no durable consumer lacks a leader or a current replica' holds
-  no_consumers nats stream info --context=APP em2 || confirm 'the stream `em2` has a leader and 3 replicas, all current, up to sequence 5 or later, and no durable consumer lacks a leader or a current replica' 'The stream is checked; for its consumers, see `nats consumer report --context=APP em2`.'
+# await-APP-em2: The stream must be fully replicated before the failover continues.
+if begin await-APP-em2 'Wait until stream APP/em2 is fully replicated'; then
+  holds() { fully_replicated 3 5 nats stream info --context=APP em2; }
+  await 60 'stream `APP/em2` has a leader and 3 current replicas at sequence 5 or later, and its durable consumers are fully replicated' holds
+  no_consumers nats stream info --context=APP em2 || confirm 'stream `APP/em2` has a leader and 3 current replicas at sequence 5 or later, and its durable consumers are fully replicated' 'This script checked the stream. Check its consumers with `nats consumer report --context=APP em2`.'
   holds() { off us_3 nats stream info --context=APP em2; }
-  await 60 'the stream `em2` has no replica on `us_3`' holds
+  await 60 'stream `APP/em2` has no replica on `us_3`' holds
   finish await-APP-em2
 fi
 
-# remove-us_1: A dead member counts for the quorum until it is removed. Members are removed one at a time, and each removal is confirmed in the leader's list.
-if begin remove-us_1 'Remove us_1 from the meta group'; then
+# remove-us_1: A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.
+if begin remove-us_1 'Remove peer us_1 from the meta group'; then
   applied() { without us_1; }
   if ! applied; then
     holds() { led; }
-    await 30 'one server claims to be the meta leader, and enough members answer to follow it' holds
-    silent us_1 || fail 'a server answers that must be down before this step: us_1'
-    await 30 'Remove us_1 from the meta group' gone us_1 quietly us_1 nats server raft peer-remove -f us_1 --context=admin
+    await 30 'the meta group has one leader and a quorum' holds
+    unreachable us_1 || fail 'this step is unsafe because a server that must be down is up: us_1'
+    await 30 'Remove peer us_1 from the meta group' gone us_1 if_unreachable us_1 nats server raft peer-remove -f us_1 --context=admin
   fi
   holds() { without us_1; }
-  await 30 'the meta leader does not list `us_1`' holds
+  await 30 '`us_1` is not a peer of the meta group' holds
   finish remove-us_1
 fi
 
-# remove-us_2: A dead member counts for the quorum until it is removed. Members are removed one at a time, and each removal is confirmed in the leader's list.
-if begin remove-us_2 'Remove us_2 from the meta group'; then
+# remove-us_2: A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.
+if begin remove-us_2 'Remove peer us_2 from the meta group'; then
   applied() { without us_2; }
   if ! applied; then
     holds() { led; }
-    await 30 'one server claims to be the meta leader, and enough members answer to follow it' holds
-    silent us_2 || fail 'a server answers that must be down before this step: us_2'
-    await 30 'Remove us_2 from the meta group' gone us_2 quietly us_2 nats server raft peer-remove -f us_2 --context=admin
+    await 30 'the meta group has one leader and a quorum' holds
+    unreachable us_2 || fail 'this step is unsafe because a server that must be down is up: us_2'
+    await 30 'Remove peer us_2 from the meta group' gone us_2 if_unreachable us_2 nats server raft peer-remove -f us_2 --context=admin
   fi
   holds() { without us_2; }
-  await 30 'the meta leader does not list `us_2`' holds
+  await 30 '`us_2` is not a peer of the meta group' holds
   finish remove-us_2
 fi
 
-# remove-us_3: A dead member counts for the quorum until it is removed. Members are removed one at a time, and each removal is confirmed in the leader's list.
-if begin remove-us_3 'Remove us_3 from the meta group'; then
+# remove-us_3: A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.
+if begin remove-us_3 'Remove peer us_3 from the meta group'; then
   applied() { without us_3; }
   if ! applied; then
     holds() { led; }
-    await 30 'one server claims to be the meta leader, and enough members answer to follow it' holds
-    silent us_3 || fail 'a server answers that must be down before this step: us_3'
-    await 30 'Remove us_3 from the meta group' gone us_3 quietly us_3 nats server raft peer-remove -f us_3 --context=admin
+    await 30 'the meta group has one leader and a quorum' holds
+    unreachable us_3 || fail 'this step is unsafe because a server that must be down is up: us_3'
+    await 30 'Remove peer us_3 from the meta group' gone us_3 if_unreachable us_3 nats server raft peer-remove -f us_3 --context=admin
   fi
   holds() { without us_3; }
-  await 30 'the meta leader does not list `us_3`' holds
+  await 30 '`us_3` is not a peer of the meta group' holds
   finish remove-us_3
 fi
 
-# lead-meta: A server that leaves must not lead.
+# lead-meta: The meta leader must not be on an arbiter that is being removed.
 if begin lead-meta 'Move the meta leader to emea_1 or emea_2 or emea_3'; then
   applied() { among emea_1 emea_2 emea_3; }
   if ! applied; then
     holds() { led; }
-    await 180 'one server claims to be the meta leader, and enough members answer to follow it' holds
+    await 180 'the meta group has one leader and a quorum' holds
     step_down nats server raft step-down -f --context=admin
   fi
   holds() { among emea_1 emea_2 emea_3; }
@@ -453,39 +450,39 @@ if begin lead-meta 'Move the meta leader to emea_1 or emea_2 or emea_3'; then
   finish lead-meta
 fi
 
-# remove-emea_4: It was needed while dead members counted. Because it runs, its removal switches its JetStream off.
-if begin remove-emea_4 'Remove emea_4 from the meta group'; then
+# remove-emea_4: The arbiter is not needed once the lost peers are removed. The removal disables its JetStream.
+if begin remove-emea_4 'Remove peer emea_4 from the meta group'; then
   applied() { without emea_4; }
   if ! applied; then
     holds() { among emea_1 emea_2 emea_3; }
     await 30 'the meta leader is one of `emea_1`, `emea_2`, `emea_3`' holds
     holds() { led; }
-    await 30 'one server claims to be the meta leader, and enough members answer to follow it' holds
-    await 30 'Remove emea_4 from the meta group' gone emea_4 nats server raft peer-remove -f emea_4 --context=admin
+    await 30 'the meta group has one leader and a quorum' holds
+    await 30 'Remove peer emea_4 from the meta group' gone emea_4 nats server raft peer-remove -f emea_4 --context=admin
   fi
   holds() { without emea_4; }
-  await 30 'the meta leader does not list `emea_4`' holds
+  await 30 '`emea_4` is not a peer of the meta group' holds
   finish remove-emea_4
 fi
 
-# stop-emea_4: It is no longer a member, only a server with routes.
-if begin stop-emea_4 'Stop the arbiter emea_4 for good'; then
+# stop-emea_4: The arbiter is no longer a peer of the meta group.
+if begin stop-emea_4 'Stop arbiter emea_4'; then
   holds() { without emea_4; }
-  await 600 'the meta leader does not list `emea_4`' holds
-  person 'stop the nats-server process of emea_4 on its host, and keep it from starting again'
-  holds() { silent emea_4; }
-  await 600 'no answer from `emea_4`' holds
+  await 600 '`emea_4` is not a peer of the meta group' holds
+  manual_step 'stop the nats-server process of emea_4 on its host, and disable its automatic restart'
+  holds() { unreachable emea_4; }
+  await 600 '`emea_4` is unreachable' holds
   finish stop-emea_4
 fi
 
-# verify: The invariants must hold in a cluster that goes on without the site.
-if begin verify 'Verify the cluster without us'; then
+# verify: Runs the checks of `stretchc verify`, except those that need the lost servers.
+if begin verify 'Verify the cluster after the failover'; then
   holds() { led; }
-  await 60 'one server claims to be the meta leader, and enough members answer to follow it' holds
+  await 60 'the meta group has one leader and a quorum' holds
   nats server report jetstream --sort=name --context=admin
-  confirm 'there is one meta leader, and every member answers' '`stretchc verify` checks more.'
+  confirm 'there is one meta leader, and every peer is online' 'For a complete check, run `stretchc verify`.'
   finish verify
 fi
 
 rm -f -- "$PROGRESS"
-say 'Done.'
+say 'Runbook complete.'

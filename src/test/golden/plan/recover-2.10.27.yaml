@@ -1,6 +1,6 @@
 # A plan of stretchc. Its id covers every line below: do not edit it, plan again.
 format: 2
-id: "sha256:2b02f6d63fd31d33840e2e9f19aed02bf5cb621743e49bfbe05ec289d99d703f"
+id: "sha256:a4584dccdec934e30bb5fa13b7bb05121cfff924054bc1bd00f3c0a9b6257c86"
 scenario:
   kind: recover
   site: us
@@ -12,8 +12,25 @@ topology:
 snapshot: "sha256:s"
 strategy:
   technique: arbiter
-  reason: "Up to nats-server 2.11 the vote of an empty server with a new name counts like any other: with `emea_4`, 4 of 7 members vote."
+  reason: "The quorum is restored by starting `emea_4` as an arbiter: 4/7 peers of the meta group are then up."
 losses:
+  -
+    account: APP
+    stream: usr3
+    fate: none_alive
+    survivors: []
+    messages: 0
+    last_sequence: 0
+    why: "All messages are lost unless there is a backup: no replica survives."
+  -
+    account: APP
+    stream: foo
+    fate: one_copy_alive
+    survivors:
+      - emea_1
+    messages: 5
+    last_sequence: 5
+    why: "Messages acknowledged after sequence 5 may be lost. 1/3 replicas left: `emea_1`, with 5 messages."
   -
     account: APP
     stream: em2
@@ -23,24 +40,7 @@ losses:
       - emea_3
     messages: 5
     last_sequence: 5
-    why: "A majority is alive: no acknowledged message is lost."
-  -
-    account: APP
-    stream: foo
-    fate: one_copy_alive
-    survivors:
-      - emea_1
-    messages: 5
-    last_sequence: 5
-    why: "The only copy left, on `emea_1`, goes up to sequence 5 (5 messages); what the lost majority acknowledged after that is lost."
-  -
-    account: APP
-    stream: usr3
-    fate: none_alive
-    survivors: []
-    messages: 0
-    last_sequence: 0
-    why: "No copy is left: the whole stream is lost, unless there is a backup."
+    why: "No acknowledged message is lost: a quorum of replicas survives."
 consumers:
   -
     account: APP
@@ -48,14 +48,11 @@ consumers:
     consumers:
       - dur
     fate: kept
-    why: "Too few copies answer to elect a leader, but one does and goes with the stream: delivery goes on from the position that it has, and what was acknowledged after that may be delivered again."
+    why: "Some messages may be redelivered. The consumer has lost its quorum, but its surviving replica moves with the stream and keeps its position."
 point_of_no_return: move-APP-foo
 warnings:
-  - "The stream `usr3` of `APP` has no copy left and is not created anew: the topology does not declare it. Delete it, and restore it from a backup. Until then it does not answer."
-  - "Without a meta leader, no server lists streams without a copy on a survivor: those that the topology does not declare are not in this plan."
-  - "Once there is a leader, `apply` looks for streams without a copy before it removes any server. If there are any that this loss report does not name, it stops. Then make a new plan, which continues from there."
-  - "1 stream has a single replica, on a survivor, and is not affected; no other server has it: `APP/r1em`."
-  - "Where the cluster stands still, `apply` may do more than these steps: start a server once more; scale a stream or consumer, and back; elect a leader again; send the settings of a stream again; remove a server again."
+  - "Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable."
+  - "Undeclared streams with all replicas on the lost servers cannot be detected yet, and are not in this plan. If `apply` finds one, it stops before removing any peer: create a new plan to continue."
 steps:
   -
     id: census
@@ -88,8 +85,8 @@ steps:
       commands:
         - "nats server list --context=admin"
         - "nats server report jetstream --sort=name --context=admin"
-      expect: "every survivor is listed once, and no server of the lost site"
-    reason: "Before anything is done, it must be clear which servers answer."
+      expect: "each surviving server is listed once, and no unreachable server is listed"
+    reason: "Checks that the expected servers are up before any change is made."
   -
     id: attest-us
     action:
@@ -112,8 +109,8 @@ steps:
     undo: "nothing to undo"
     by_hand:
       commands: []
-      expect: "somebody who can see the site confirms that its servers are gone for good, or cut off for good"
-    reason: "From outside, a site that is cut off looks like one that is dead, and the next steps let the survivors decide without it. If the site is alive, it goes on acknowledging messages, and these are lost in the end."
+      expect: "check directly, not through NATS, that the servers are permanently down, or fenced so that they cannot restart or reconnect"
+    reason: "Failing over from servers that are only partitioned causes split-brain: they keep acknowledging messages, which are later lost. stretchc cannot tell a partition from an outage."
   -
     id: copy-stores
     action:
@@ -128,11 +125,11 @@ steps:
     after: []
     within_seconds: 600
     risk: safe
-    undo: "delete the copies"
+    undo: "delete the store backups"
     by_hand:
       commands: []
-      expect: "copy the store directory of each of these servers while it runs; do not stop it"
-    reason: "They hold the only copies of streams that lost their majority, until those streams have moved."
+      expect: "copy the store directory of each of these servers, without stopping the server"
+    reason: "These stores have the last replicas of streams that lost their quorum."
   -
     id: start-emea_4
     action:
@@ -165,11 +162,11 @@ steps:
           - emea_4
     within_seconds: 600
     risk: safe
-    undo: "remove it from the meta group, then stop it"
+    undo: "remove the server from the meta group, then stop it"
     by_hand:
       commands: []
-      expect: "in emea, as emea_4: start `nats-server -c OUT/STRETCH/arbiters/emea_4.conf`, where OUT is the output directory of `stretchc compile` or `stretchc arbiter`; its store is ./data/emea_4"
-    reason: "Its vote replaces a lost one."
+      expect: "in site emea, as emea_4: start `nats-server -c OUT/STRETCH/arbiters/emea_4.conf`, where OUT is the output directory of `stretchc compile` or `stretchc arbiter`; its store directory is ./data/emea_4"
+    reason: "The arbiter's vote helps the meta group regain its quorum."
   -
     id: await-leader
     action:
@@ -184,8 +181,8 @@ steps:
     by_hand:
       commands:
         - "nats server report jetstream --sort=name --context=admin"
-      expect: "one server has a star, and it is one of those that run"
-    reason: "The first answers after an election may still fail. Only a server that claims to be the leader itself counts."
+      expect: "one running server is marked as the leader (*)"
+    reason: "Requests can fail until the election is complete."
   -
     id: move-APP-foo
     action:
@@ -216,8 +213,8 @@ steps:
     by_hand:
       commands:
         - "nats stream edit -f --tag=dc:2 --context=APP foo"
-      expect: "an answer that does not come in time is no failure: repeat the command"
-    reason: "It has 1 of 3 copies left and no leader. Up to nats-server 2.14, streams move before dead members are removed: the other order blocked streams for good."
+      expect: "if the request times out, repeat the command"
+    reason: "The stream has no quorum (1/3 replicas). Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently."
   -
     id: move-APP-em2
     action:
@@ -244,12 +241,12 @@ steps:
           - "dc:2"
     within_seconds: 60
     risk: disruptive
-    undo: "give it its old placement again"
+    undo: "restore the previous placement"
     by_hand:
       commands:
         - "nats stream edit -f --tag=dc:2 --metadata=stretchc.former_tags=ha:2 --metadata=stretchc.given_tags=dc:2 --context=APP em2"
-      expect: "an answer that does not come in time is no failure: repeat the command"
-    reason: "It accepts writes, but lacks a replica that its placement cannot provide. Up to nats-server 2.14, streams move before dead members are removed: the other order blocked streams for good."
+      expect: "if the request times out, repeat the command"
+    reason: "The stream accepts writes, but its placement has too few servers for all replicas. Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently."
   -
     id: await-APP-foo
     action:
@@ -279,7 +276,7 @@ steps:
       commands:
         - "nats stream info --context=APP foo"
       expect: "3 replicas, all current, last sequence 5 or later"
-    reason: "The plan continues only when all copies of the stream are complete."
+    reason: "The stream must be fully replicated before the failover continues."
   -
     id: await-APP-em2
     action:
@@ -308,7 +305,7 @@ steps:
       commands:
         - "nats stream info --context=APP em2"
       expect: "3 replicas, all current, last sequence 5 or later"
-    reason: "The plan continues only when all copies of the stream are complete."
+    reason: "The stream must be fully replicated before the failover continues."
   -
     id: remove-us_1
     action:
@@ -332,7 +329,7 @@ steps:
       commands:
         - "nats server raft peer-remove -f us_1 --context=admin"
       expect: "the report no longer lists us_1"
-    reason: "A dead member counts for the quorum until it is removed. Members are removed one at a time, and each removal is confirmed in the leader's list."
+    reason: "A lost peer counts toward the quorum until it is removed. Peers are removed one at a time."
   -
     id: remove-us_2
     action:
@@ -356,7 +353,7 @@ steps:
       commands:
         - "nats server raft peer-remove -f us_2 --context=admin"
       expect: "the report no longer lists us_2"
-    reason: "A dead member counts for the quorum until it is removed. Members are removed one at a time, and each removal is confirmed in the leader's list."
+    reason: "A lost peer counts toward the quorum until it is removed. Peers are removed one at a time."
   -
     id: remove-us_3
     action:
@@ -380,7 +377,7 @@ steps:
       commands:
         - "nats server raft peer-remove -f us_3 --context=admin"
       expect: "the report no longer lists us_3"
-    reason: "A dead member counts for the quorum until it is removed. Members are removed one at a time, and each removal is confirmed in the leader's list."
+    reason: "A lost peer counts toward the quorum until it is removed. Peers are removed one at a time."
   -
     id: lead-meta
     action:
@@ -401,12 +398,12 @@ steps:
           - emea_3
     within_seconds: 180
     risk: safe
-    undo: "step down again"
+    undo: "move the leader back"
     by_hand:
       commands:
         - "nats server raft step-down -f --context=admin"
-      expect: "repeat it until the meta leader is emea_1 or emea_2 or emea_3"
-    reason: "A server that leaves must not lead."
+      expect: "repeat the command until the meta leader is emea_1 or emea_2 or emea_3"
+    reason: "The meta leader must not be on an arbiter that is being removed."
   -
     id: remove-emea_4
     action:
@@ -432,7 +429,7 @@ steps:
       commands:
         - "nats server raft peer-remove -f emea_4 --context=admin"
       expect: "the report no longer lists emea_4"
-    reason: "It was needed while dead members counted. Because it runs, its removal switches its JetStream off."
+    reason: "The arbiter is not needed once the lost peers are removed. The removal disables its JetStream."
   -
     id: stop-emea_4
     action:
@@ -450,11 +447,11 @@ steps:
           - emea_4
     within_seconds: 600
     risk: safe
-    undo: "start it again, under another name"
+    undo: "start the server under a new name"
     by_hand:
       commands: []
-      expect: "stop the nats-server process of emea_4 on its host, and keep it from starting again"
-    reason: "It is no longer a member, only a server with routes."
+      expect: "stop the nats-server process of emea_4 on its host, and disable its automatic restart"
+    reason: "The arbiter is no longer a peer of the meta group."
   -
     id: verify
     action:
@@ -470,5 +467,5 @@ steps:
     by_hand:
       commands:
         - "nats server report jetstream --sort=name --context=admin"
-      expect: "there is one meta leader, and every member answers"
-    reason: "The invariants must hold in a cluster that goes on without the site."
+      expect: "there is one meta leader, and every peer is online"
+    reason: "Runs the checks of `stretchc verify`, except those that need the lost servers."

@@ -47,7 +47,7 @@ final class MarkdownPlanPreview {
 
     static String render(Plan plan) {
         var variables = new Variables(
-                Markdown.escapeName(PlanDescriptions.title(plan)),
+                Markdown.escapeName(plan.title()),
                 Messages.escapeControls(ShellWord.quote(plan.scenario().subject())),
                 Markdown.escapeName(plan.cluster()),
                 plan.version().toString(),

@@ -7,8 +7,10 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.render.PlanChange.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -55,12 +57,14 @@ record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValues) {
         return sentences;
     }
 
+    /** Keeps the last occurrence of a repeated detail, so that the list ends with the final state. */
     private static PlanChange merge(List<PlanChange> changes) {
-        List<String> details = changes.stream()
-                .flatMap(change -> change.details().stream())
-                .distinct()
-                .toList();
-        return new PlanChange(changes.get(0).kind(), changes.get(0).subject(), details);
+        var details = new LinkedHashSet<String>();
+        changes.stream().flatMap(change -> change.details().stream()).forEach(detail -> {
+            details.remove(detail);
+            details.add(detail);
+        });
+        return new PlanChange(changes.get(0).kind(), changes.get(0).subject(), List.copyOf(details));
     }
 
     private static List<String> findSettingsWithoutValues(Plan plan) {
@@ -70,7 +74,7 @@ record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValues) {
         Set<String> recorded = converge.observed().stream()
                 .flatMap(configuration -> configuration.changes().stream())
                 .map(ReportedChange::setting)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         return converge.settings().stream()
                 .filter(setting -> !recorded.contains(setting))
                 .toList();

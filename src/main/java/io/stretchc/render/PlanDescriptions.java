@@ -36,11 +36,6 @@ final class PlanDescriptions {
                 + plan.strategy().reason();
     }
 
-    /** Returns what the plan is for. */
-    static String title(Plan plan) {
-        return plan.isEmpty() ? "No changes" : plan.scenario().title();
-    }
-
     /** Says how many entries a list omits, and where to find them. */
     static String describeOmitted(int count, String noun) {
         return "Not shown: " + Messages.formatCount(count, "more " + noun) + ". `stretchc show --details` lists all.";

@@ -97,7 +97,7 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
         Repair.describePossibleRepairs(plan.steps()).ifPresent(stepNotes::add);
         stepNotes.add(PlanDescriptions.CONTEXTS_NOTE);
         return new Variables<>(
-                formatName.apply(PlanDescriptions.title(plan)),
+                formatName.apply(plan.title()),
                 PlanSummary.headline(plan),
                 RunProgress.describe(plan.steps(), view),
                 formatAll(PlanChanges.of(plan).describeUnlisted(listedChanges().size())),

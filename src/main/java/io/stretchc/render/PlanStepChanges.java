@@ -18,7 +18,6 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
-import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.RestartServer;
@@ -36,14 +35,11 @@ import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
-import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
-import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.render.PlanChange.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Returns the changes that one step makes. A step that only checks or waits makes none. */
@@ -158,16 +154,16 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     @Override
     public List<PlanChange> moveStream(MoveStream action) {
-        String detail = findPrecondition(StreamTagged.class)
-                .map(old -> transition("placement", join(old.tags()), join(action.tags())))
+        String detail = PlanOldValues.find(step, PlanOldValues.PLACEMENT)
+                .map(old -> transition(PlanOldValues.PLACEMENT, old, join(action.tags())))
                 .orElse("set placement to " + join(action.tags()));
         return change(Kind.CHANGE, subject(action.stream()), detail);
     }
 
     @Override
     public List<PlanChange> scaleStream(ScaleStream action) {
-        String detail = findPrecondition(StreamScaled.class)
-                .map(old -> transition("replicas", old.replicas(), action.replicas()))
+        String detail = PlanOldValues.find(step, PlanOldValues.REPLICAS)
+                .map(old -> transition(PlanOldValues.REPLICAS, old, action.replicas()))
                 .orElse("scale to " + Messages.formatCount(action.replicas(), "replica"));
         return change(Kind.CHANGE, subject(action.stream()), detail);
     }
@@ -236,11 +232,6 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return List.of();
     }
 
-    /** Only a change of the topology records the value that a move or a scaling replaces. */
-    private <T extends Condition> Optional<T> findPrecondition(Class<T> kind) {
-        return step.before().stream().filter(kind::isInstance).map(kind::cast).findFirst();
-    }
-
     private static String describe(ReportedChange change) {
         if (change.before().isEmpty() && change.after().isEmpty()) {
             return "update " + change.setting();
@@ -270,7 +261,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return value.isEmpty() ? NOT_SET : value;
     }
 
-    private static String join(List<String> values) {
+    static String join(List<String> values) {
         return values.isEmpty() ? "(none)" : String.join(", ", values);
     }
 

@@ -48,7 +48,7 @@ public final class PlanSummary {
         String count = Messages.formatCount(steps.size(), "step");
         for (int i = 0; i < steps.size(); i++) {
             if (plan.isPointOfNoReturn(steps.get(i))) {
-                return count + ". The first irreversible step is step " + (i + 1) + ": "
+                return count + ". Step " + (i + 1) + " is the first that is irreversible: "
                         + Messages.escapeControls(steps.get(i).action().title()) + ".";
             }
         }

@@ -34,7 +34,7 @@ public final class PlanTimeEstimate {
     /** Estimates the minutes needed to read the title, the loss report, the warnings and the titles of the steps. */
     public static int estimateReadingMinutes(Plan plan) {
         var texts = new ArrayList<String>(plan.warnings());
-        texts.add(plan.scenario().title());
+        texts.add(plan.title());
         Stream.concat(
                         LossRow.ofStreams(plan).stream().limit(PlanSummary.MAX_TEXT_ROWS),
                         LossRow.ofConsumers(plan).stream().limit(PlanSummary.MAX_TEXT_ROWS))

@@ -39,8 +39,7 @@ public final class ShellPlan {
 
     private String renderScript(String id) {
         var text = new StringBuilder("#!/bin/sh\n");
-        text.append("# " + Messages.escapeControls(plan.scenario().title()) + "\n# plan " + Messages.escapeControls(id)
-                + "\n");
+        text.append("# " + Messages.escapeControls(plan.title()) + "\n# plan " + Messages.escapeControls(id) + "\n");
         plan.warnings().forEach(warning -> text.append("# Warning: " + Messages.escapeControls(warning) + "\n"));
         text.append("SYSTEM=" + contexts.system() + "\n");
         text.append("CLUSTER=" + ShellText.quoteName(plan.cluster()) + "\n");
@@ -121,12 +120,12 @@ public final class ShellPlan {
             }
         }
         if (condition.protectsMessages() && test != null && stream != null) {
-            return List.of(test + " || fail "
-                    + quoteMessage(Messages.format(
-                            """
-                    this step would delete messages. It requires that %s. Possible causes: clients wrote to the stream, a restore was
-                            interrupted, or no server is reachable. If you do not need these messages, delete the stream
-                            with %s, then run this script again""", condition.describe(), "`" + contexts.streamCommand("stream rm -f", stream) + "`")));
+            String deleteCommand = contexts.streamCommand("stream rm -f", stream);
+            String problem = "this step would delete messages. It requires that " + condition.describe()
+                    + ". Possible causes: clients wrote to the stream, a restore was interrupted, or no server is reachable."
+                    + " If you do not need these messages, delete the stream with `" + deleteCommand
+                    + "`, then run this script again";
+            return List.of(test + " || fail " + quoteMessage(problem));
         }
         lines.addAll(renderCheck(step, condition));
         return lines;

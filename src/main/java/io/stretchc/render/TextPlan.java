@@ -6,7 +6,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 
@@ -75,7 +75,7 @@ public record TextPlan(Screen screen, TextLines text) {
         Plan plan = view.plan();
         text.add(PlanSummary.headline(plan) + "\n\n");
         TextTable table = screen.newTable()
-                .addRow("Goal:", Messages.escapeControls(PlanDescriptions.title(plan)))
+                .addRow("Goal:", Messages.escapeControls(plan.title()))
                 .addRow("Cluster:", Messages.escapeControls(plan.cluster()) + " (nats-server " + plan.version() + ")");
         String technique = PlanDescriptions.describeTechnique(plan);
         if (!technique.isEmpty()) {
@@ -108,7 +108,10 @@ public record TextPlan(Screen screen, TextLines text) {
         Plan plan = view.plan();
         text.add("\nSteps\n");
         addParagraph(PlanSummary.describeSteps(plan));
-        addParagraph(plan.strategy().reason());
+        // For a change of the topology, the strategy mostly repeats the list of changes.
+        if (detail != StepDetail.COUNT || !plan.scenario().changesTopology()) {
+            addParagraph(plan.strategy().reason());
+        }
         switch (detail) {
             case COUNT -> addDetailsCommand(view);
             case GROUPS -> addTitles(StepGroup.groupAll(plan), view);
@@ -133,7 +136,7 @@ public record TextPlan(Screen screen, TextLines text) {
         Repair.describePossibleRepairs(view.plan().steps()).ifPresent(this::addParagraph);
         addParagraph(PlanDescriptions.CONTEXTS_NOTE);
         text.add("\n");
-        var firstNumberByKey = new HashMap<Object, Integer>();
+        var firstNumberByKey = new LinkedHashMap<Object, Integer>();
         for (StepGroup single : StepGroup.ofEachStep(view.plan())) {
             Step step = single.steps().get(0);
             addTitle(single, view);

@@ -106,6 +106,30 @@ class PlanCommandTest {
         assertMessagesMatch(drain("us_2"), "not-started.txt");
     }
 
+    @Test
+    void showListsEveryStepOnlyWithAJournalOrOnRequest() throws IOException {
+        String file = work.resolve("plan.yaml").toString();
+        long steps = saveDrain("us_1")
+                .lines()
+                .filter(line -> line.contains("within_seconds:"))
+                .count();
+
+        assertThat(countListedSteps("show", file)).isZero();
+        assertThat(countListedSteps("show", file, "--steps")).isEqualTo(steps);
+        assertThat(countListedSteps("show", file, "--details")).isEqualTo(steps);
+        assertThat(countListedSteps("show", file, "--journal", journal().toString()))
+                .isEqualTo(steps);
+    }
+
+    /** Counts the lines that end with the id of a single step, its risk, and possibly its state. */
+    private static long countListedSteps(String... arguments) {
+        return Invocation.of(arguments)
+                .out()
+                .lines()
+                .filter(line -> line.matches(".*  \\[\\S+, [\\w ,]+]"))
+                .count();
+    }
+
     /** Saves a plan with a journal that has these entries, and returns the text of the plan. */
     private String saveDrain(String server, Entry... entries) throws IOException {
         Invocation saved = drain(server);

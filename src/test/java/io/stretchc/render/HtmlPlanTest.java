@@ -153,10 +153,10 @@ public class HtmlPlanTest {
 
         assertThat(describeServers(view))
                 .contains(
-                        "emea_1 all other sites RUNNING RUNNING",
+                        "emea_1 other sites RUNNING RUNNING",
                         "us_1 us UNREACHABLE REMOVED",
                         "us_1.1 us MUST_NOT_RUN MUST_NOT_RUN",
-                        "emea_4 all other sites null STOPPED");
+                        "emea_4 other sites null STOPPED");
         assertThat(describeServers(view.from(LostSite.RICH)))
                 .contains("emea_1 emea RUNNING RUNNING", "us_1 us UNREACHABLE REMOVED", "emea_4 emea null STOPPED")
                 .noneMatch(f -> f.startsWith("us_1.1"));

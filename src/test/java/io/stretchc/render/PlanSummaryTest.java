@@ -63,7 +63,7 @@ class PlanSummaryTest {
     }
 
     @Test
-    void aChangeOfOneSettingFitsOnOneScreen() {
+    void aSingleChangeFitsOnOneScreen() {
         Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), null, "APP/copies"));
 
         assertThat(summarize(plan).lines()).hasSizeLessThanOrEqualTo(24);
