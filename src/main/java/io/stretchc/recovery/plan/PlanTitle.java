@@ -5,10 +5,10 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the headline of a plan from its scenario and its steps. */
 final class PlanTitle {
+    private static final int MAX_LISTED_CHANGES = 3;
+
     private final List<Action> actions;
     private final List<String> changes = new ArrayList<>();
 
@@ -46,6 +48,7 @@ final class PlanTitle {
                                         condition.unreachableServers().contains(server)));
     }
 
+    /** Lists the kinds of changes; empty if there are none, or too many for a headline. */
     private Optional<String> listChanges() {
         addServers("add", Action::startedServer);
         addServers("remove", PlanTitle::removedServer);
@@ -54,7 +57,7 @@ final class PlanTitle {
         addStreams("create", action -> action.is(Trait.CREATES_STREAM) && action.backup() == null);
         addStreams("restore", action -> action.backup() != null);
         addStreams("update", this::updatesStream);
-        if (changes.isEmpty()) {
+        if (changes.isEmpty() || changes.size() > MAX_LISTED_CHANGES) {
             return Optional.empty();
         }
         String title = String.join(", ", changes);
@@ -71,15 +74,17 @@ final class PlanTitle {
 
     /** A stream that is scaled more than once only gets temporary replicas, as during a rolling restart. */
     private boolean updatesStream(Action action) {
-        if (action instanceof StreamAction.ScaleStream scale) {
+        if (isScaling(action)) {
             return actions.stream()
-                            .filter(other -> other instanceof StreamAction.ScaleStream
-                                    && scale.stream().equals(other.stream()))
+                            .filter(other -> isScaling(other) && Objects.equals(action.stream(), other.stream()))
                             .count()
                     == 1;
         }
-        return action instanceof StreamAction.EditStream
-                || action.destinationTags().isPresent();
+        return !action.settingChanges().isEmpty() || action.destinationTags().isPresent();
+    }
+
+    private static boolean isScaling(Action action) {
+        return action.is(Trait.CHANGES_REPLICAS) && action.destinationTags().isEmpty();
     }
 
     private void addServers(String verb, Function<Action, @Nullable ServerName> affectedServer) {

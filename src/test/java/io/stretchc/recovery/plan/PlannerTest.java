@@ -189,7 +189,8 @@ class PlannerTest {
                 LostSite.of(version).gap("account APP", "no meta leader"), LostSite.RICH, RECOVER, null));
 
         assertThat(warningsOn.apply("2.15.1"))
-                .containsExactly(WarningKind.STREAMS_UNLISTED, WarningKind.CONSUMERS_UNLISTED);
+                .containsExactly(
+                        WarningKind.STREAM_NOT_RECOVERED, WarningKind.STREAMS_UNLISTED, WarningKind.CONSUMERS_UNLISTED);
         assertThat(warningsOn.apply("2.12.15"))
                 .containsExactly(
                         WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY,

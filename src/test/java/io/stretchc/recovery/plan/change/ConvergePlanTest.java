@@ -95,10 +95,10 @@ class ConvergePlanTest {
     }
 
     @Test
-    void titleListsWhatChanges() {
-        GOLDEN.assertMatches(
-                "title of a change of servers and streams",
-                ChangedTopology.plan("2.12.15").title());
+    void planWithManyKindsOfChangesHasTitleOfItsScenario() {
+        Plan plan = ChangedTopology.plan("2.12.15");
+
+        assertThat(plan.title()).isEqualTo(plan.scenario().title());
     }
 
     /** The meta leader lets any member of a new stream lead. */

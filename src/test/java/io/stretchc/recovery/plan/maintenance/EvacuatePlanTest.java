@@ -57,7 +57,7 @@ class EvacuatePlanTest {
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons()).first().satisfies(r -> {
                             assertThat(r.reason()).isEqualTo(Reason.TOO_FEW_SERVERS);
-                            assertThat(r.problem()).containsSubsequence(" 2 ", " 6 ", " 3 ");
+                            assertThat(r.problem()).containsSubsequence(" 2/6 ", " 3 ");
                         }));
     }
 
