@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.status.Health;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
 import java.io.IOException;
@@ -100,18 +101,18 @@ final class ApplyUnderFaultsIT {
         assertRefused(
                 lab,
                 lab.run("apply", plan, "--approve", "0123456789ab", "--attest-lost", "us", "--reason", "a test"),
-                "`0123456789ab`",
+                "`--approve 0123456789ab`",
                 "sha256:" + id);
         assertRefused(
                 lab,
                 lab.run("apply", plan, "--approve", id.substring(0, 8)),
-                "`" + id.substring(0, 8) + "`",
+                "`--approve " + id.substring(0, 8) + "`",
                 "sha256:" + id);
         assertRefused(
                 lab,
                 lab.run("apply", plan, "--yes", "--attest-lost", "us", "--reason", "a test"),
                 "`--yes`",
-                "`move-acc1-foo`",
+                stepTitle(lab, "move-acc1-foo"),
                 "--approve " + id);
         assertRefused(lab, lab.run("apply", plan, "--approve", id), "--attest-lost us");
         assertRefused(
@@ -140,6 +141,15 @@ final class ApplyUnderFaultsIT {
         assertThat(lines.get(removal))
                 .contains("remove-us_1")
                 .containsAnyOf(describe(plan.steps().get(removal).before()));
+    }
+
+    private static String stepTitle(SiteLossLab lab, String id) throws IOException {
+        return PlanFiles.read(lab.plan()).steps().stream()
+                .filter(step -> step.id().text().equals(id))
+                .findFirst()
+                .orElseThrow()
+                .action()
+                .title();
     }
 
     private static String[] describe(List<Condition> conditions) {
@@ -253,6 +263,9 @@ final class ApplyUnderFaultsIT {
             CommandRun end = lab.apply();
             assertThat(end.code()).as(end.toString()).isZero();
             lab.assertRecovered(SURVIVORS);
+            await().untilAsserted(
+                            () -> assertThat(lab.runOk("status", lab.topology()).unwrappedOut())
+                                    .contains("Health: " + Health.FAILED_OVER.title()));
             List<JsonNode> finished = lab.journalEntries();
             CommandRun again = lab.apply();
             assertThat(again.code()).as(again.toString()).isZero();

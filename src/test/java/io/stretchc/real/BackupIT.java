@@ -69,7 +69,7 @@ final class BackupIT {
 
             CommandRun exists = lab.run("restore-stream", ours.toString(), "--topology", lab.topology());
             assertThat(exists.code()).isEqualTo(4);
-            assertThat(exists.err()).contains("`orders`", "`acc1`");
+            assertThat(exists.err()).contains("`acc1/orders`");
             deleteAllStreams(client);
             lab.runOk("restore-stream", ours.toString(), "--topology", lab.topology());
             assertThat(findDifferences(client, before, home)).isEmpty();

@@ -87,7 +87,9 @@ final class BackupKindsIT {
             }
             deleteAllStreams(client);
             CommandRun restored = lab.runOk("restore-stream", out, "--topology", lab.topology());
-            assertThat(restored.err().lines().anyMatch(line -> line.contains("`sourced`") && line.contains("`origin`")))
+            assertThat(restored.err()
+                            .lines()
+                            .anyMatch(line -> line.contains("`acc1/sourced`") && line.contains("`acc1/origin`")))
                     .isEqualTo(copiesSourceAgain);
 
             await().atMost(TIMEOUT)

@@ -23,6 +23,9 @@ final class CommentApi implements AutoCloseable {
     private final List<ObjectNode> comments = new CopyOnWriteArrayList<>();
     private final HttpServer server;
 
+    /** The description of the pull request. */
+    volatile String description = "";
+
     CommentApi() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
@@ -44,6 +47,8 @@ final class CommentApi implements AutoCloseable {
         JsonNode body = JSON.readTree(request.getRequestBody()).path("body");
         if (path.equals("/user")) {
             respond(request, isBot ? 403 : 200, Map.of("id", USER_ID));
+        } else if (path.matches(".*/(pulls|merge_requests)/\\d+")) {
+            respond(request, 200, Map.of(path.contains("/pulls/") ? "body" : "description", description));
         } else if (request.getRequestMethod().equals("GET")) {
             boolean isSecondPage =
                     String.valueOf(request.getRequestURI().getQuery()).contains("&page=2");

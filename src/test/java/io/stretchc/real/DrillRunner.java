@@ -38,6 +38,7 @@ record DrillRunner(Path home, int firstPort) {
         arguments.addAll(more);
         CommandRun drill = CommandRun.run(environment, arguments.toArray(String[]::new));
         assertThat(drill.code()).as(drill.err() + drill.out()).isZero();
+        assertThat(drill.err()).as("internal commands, without --verbose").doesNotContain("$ stretchc");
         assertThat(Files.readString(home.resolve("out/junit.xml"), StandardCharsets.UTF_8))
                 .doesNotContain("<failure");
         return drill.json();

@@ -103,6 +103,7 @@ final class DriversIT {
                     "--out",
                     out.toString());
             assertThat(applied.code()).as(applied.toString()).isZero();
+            assertThat(applied.err()).containsOnlyOnce("accepts writes again");
             cluster.awaitMetaGroup(view, members);
             cluster.awaitPublish(client, "foo.b");
             assertThat(client.connection()

@@ -77,7 +77,7 @@ final class HtmlBrowserIT {
      * print.
      */
     private static void assertStepsCollapsed(Browser browser) throws Exception {
-        assertThat(browser.evaluateNumber("document.getElementById('command').getBoundingClientRect().top"))
+        assertThat(browser.evaluateNumber("document.getElementById('summary').getBoundingClientRect().top"))
                 .isLessThan(150);
         assertThat(browser.evaluateNumber("document.querySelectorAll('.step').length"))
                 .isLessThan(20);

@@ -81,7 +81,7 @@ final class LostStreamIT {
                                 "--reason",
                                 "a test")
                         .err())
-                .contains("`usr3`", "`--backups`");
+                .contains("`acc1/usr3`", "`--backups`");
         Path file = backups.resolve("monday/acc1/usr3/backup.json");
         String original = Files.readString(file);
         Files.writeString(file, original + " ");

@@ -76,7 +76,7 @@ final class ObserveErrorsIT {
     /** Asserts that a run has failed with one message and without a secret, and keeps the message. */
     private void assertOneError(CommandRun run, int code) {
         assertThat(run.code()).as(run.err()).isEqualTo(code);
-        assertThat(run.err().lines().filter(l -> l.startsWith("stretchc: "))).hasSize(1);
+        assertThat(run.err().lines().filter(l -> l.startsWith("Error: "))).hasSize(1);
         assertThat(run.err()).doesNotContain("Exception").doesNotContain("right");
         assertThat(run.out()).isEmpty();
         messages.append(run.err().replace(home.toString(), "HOME"));
@@ -149,7 +149,7 @@ final class ObserveErrorsIT {
             CommandRun run = observeAsSystem("nats://127.0.0.1:" + listener.getLocalPort());
 
             assertThat(run.code()).as(run.err()).isEqualTo(6);
-            assertThat(run.err()).startsWith("stretchc: ").doesNotContain("Exception");
+            assertThat(run.err()).startsWith("Error: ").doesNotContain("Exception");
         }
     }
 

@@ -29,7 +29,7 @@ class PipeIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void outputToAFullDiskIsAnError() throws Exception {
-        assertThat(shell("$STRETCHC explain >/dev/full")).contains("exit 6").startsWith("stretchc: ");
+        assertThat(shell("$STRETCHC explain >/dev/full")).contains("exit 6").startsWith("Error: ");
     }
 
     @Test
@@ -37,7 +37,7 @@ class PipeIT {
         // The reader exits long before the JVM has started, so that the first write fails.
         assertThat(shell("{ $STRETCHC explain; echo explained $? >&2; } | true"))
                 .contains("explained 0")
-                .doesNotContain("stretchc: ");
+                .doesNotContain("Error: ");
     }
 
     @Test

@@ -167,7 +167,8 @@ final class PipelineIT {
     private void firstCommitListsAndChecksCredentials() throws Exception {
         Run run = push();
         pipeline.secrets.remove("NATS_APP_PASSWORD");
-        assertThat(assertSucceeds(pipeline.job("plan", run))).contains("create-APP-ORDERS", "`NATS_APP_PASSWORD`");
+        assertThat(assertSucceeds(pipeline.job("plan", run))).contains("APP/ORDERS", "`NATS_APP_PASSWORD`");
+        assertThat(run.artifacts().get("plan.yaml")).contains("create-APP-ORDERS");
 
         run.inputs().put("options", "--dry-run");
         assertThat(assertRefused(pipeline.job("apply", run))).contains("NATS_APP_PASSWORD");

@@ -176,7 +176,7 @@ final class RunbookIT {
             client.connection().jetStreamManagement().deleteStream("usr3");
             TestStreams.createReplicated(client, "usr3", "dc:2");
             client.connection().jetStream().publish("usr3.1", new byte[1]);
-            assertThat(lastLine(runRunbook(runbook, backups, 5, "", p -> {}))).contains("`usr3`", "stream rm -f");
+            assertThat(lastLine(runRunbook(runbook, backups, 5, "", p -> {}))).contains("`acc1/usr3`", "stream rm -f");
             assertThat(client.connection()
                             .jetStreamManagement()
                             .getStreamInfo("usr3")

@@ -116,8 +116,7 @@ final class StreamEditIT {
         assertThat(expected.values())
                 .allSatisfy(config -> assertThat(config.path("metadata").toString())
                         .contains("billing", "io.nats.monitor.enabled", RandomStream.SECRETS.get(1)));
-        CommandRun again = stretchc("plan", "converge", topology, "-o", newFile());
-        assertThat(again.out() + again.err()).doesNotContain("edit-APP", "move-APP", "scale-APP");
+        assertThat(Files.readString(Path.of(plan(topology)))).doesNotContain("edit-APP", "move-APP", "scale-APP");
         assertSucceeds(stretchc("drift", topology));
         String output = Files.readString(Path.of(plan))
                 + Files.readString(Path.of(plan + ".journal.jsonl"))
