@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The frame of the manual as a web site: mvn -B -Psite-html site -->
+<!-- Layout of the manual's web site. Build it with: mvn -B -Psite-html site -->
 <site xmlns="http://maven.apache.org/SITE/2.0.0" name="stretchc">
   <skin>
     <groupId>org.apache.maven.skins</groupId>
@@ -21,16 +21,32 @@
         document.getElementById(location.hash.slice(1))?.scrollIntoView();
       });
     </script>]]></head>
-    <menu name="stretchc">
+    <menu name="Start here">
       <item name="Manual" href="README.html"/>
-      <item name="First topology" href="first-topology.html"/>
-      <item name="Lose a site" href="lost-site.html"/>
-      <item name="Change a cluster" href="changes.html"/>
+      <item name="Installation" href="install.html"/>
+      <item name="Concepts" href="concepts.html"/>
+      <item name="Getting started" href="getting-started.html"/>
+      <item name="Failover tutorial" href="failover-tutorial.html"/>
+      <item name="Importing a cluster" href="import.html"/>
+    </menu>
+    <menu name="Operations">
+      <item name="Incident runbook" href="runbook.html"/>
+      <item name="Topology" href="topology.html"/>
+      <item name="Deployment" href="deployment.html"/>
+      <item name="Changing a cluster" href="changes.html"/>
       <item name="Stream settings" href="stream-settings.html"/>
-      <item name="Pipelines" href="pipelines.html"/>
-      <item name="Take over a cluster" href="take-over.html"/>
-      <item name="Commands" href="reference/commands.html"/>
-      <item name="Keys of a topology" href="reference/topology.html"/>
+      <item name="CI/CD pipelines" href="pipelines.html"/>
+      <item name="Monitoring" href="monitoring.html"/>
+      <item name="Backup and restore" href="backup.html"/>
+      <item name="Disaster recovery" href="disaster-recovery.html"/>
+      <item name="Labs and drills" href="labs.html"/>
+      <item name="Troubleshooting" href="troubleshooting.html"/>
+    </menu>
+    <menu name="Reference">
+      <item name="Command reference" href="reference/commands.html"/>
+      <item name="Topology reference" href="reference/topology.html"/>
+      <item name="nats-server versions" href="reference/releases.html"/>
+      <item name="Changelog" href="CHANGELOG.html"/>
     </menu>
   </body>
 </site>

@@ -1,7 +1,6 @@
-# Patch of a StatefulSet whose pods have the names of the servers, such as that of the official chart. Kubernetes stops a
-# server only when no group loses its quorum by that: its container waits for the answer of the container beside it, for
-# 15 minutes at most, and then stops in lame duck mode. The image of nats-server needs a shell: nats:2.12-alpine has one,
-# nats:2.12 has none.
+# Patch for a StatefulSet whose pods are named after the servers, as in the official chart. The preStop hook waits up to
+# 15 minutes for a sidecar to confirm that every Raft group keeps its quorum, then stops the server in lame duck mode.
+# The nats-server image needs a shell: use nats:2.12-alpine, not nats:2.12.
 spec:
   template:
     spec:
@@ -12,7 +11,7 @@ spec:
       containers:
         - name: nats
           volumeMounts: [{ name: answer, mountPath: /answer }]
-          # A server whose probe fails is not well: it waits for its restart no longer than this.
+          # After a failed probe, restart the server without waiting the full grace period.
           livenessProbe: { terminationGracePeriodSeconds: 30 }
           startupProbe: { terminationGracePeriodSeconds: 30 }
           lifecycle:
@@ -22,13 +21,13 @@ spec:
                   - sh
                   - -c
                   - |
-                    rm -f /answer/ask /answer/yes # of a stop that was given up
+                    rm -f /answer/ask /answer/yes # left by an abandoned stop
                     touch /answer/ask
                     until [ -e /answer/yes ]; do sleep 1; done
                     rm /answer/yes
                     nats-server --signal ldm=/var/run/nats/nats.pid
-        # Waits for the question, answers it when the answer is yes, and ends. Kubernetes tells both containers
-        # to end at the same time, so this one must not listen.
+        # Waits for the hook's request, confirms it once ok-to-stop succeeds, and exits. Kubernetes terminates both
+        # containers at the same time, so this one ignores SIGTERM.
         - name: stretchc
           image: stretchc
           command:

@@ -30,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Evaluates the documented alert rules with promtool, on the metrics of a real cluster in each of its states. A table
- * in {@code hosts.md} lists the alerts that must fire: first those on stretchc's metrics, then those on the exporter's.
+ * in {@code monitoring.md} lists the alerts that must fire: first those on stretchc's metrics, then those on the exporter's.
  */
 @Tag("long")
 final class AlertsIT {
     private static final System.Logger LOG = System.getLogger(AlertsIT.class.getName());
     private static final String STRETCH = "topologies/stretch.yaml";
     private static final Path RULES = Path.of("src/docs/alerts.yaml").toAbsolutePath();
-    private static final Path PAGE = Path.of("src/docs/hosts.md");
+    private static final Path PAGE = Path.of("src/docs/monitoring.md");
     private static final Pattern SAMPLE = Pattern.compile("((?:stretchc|gnatsd|jetstream)_\\S+\\{.*}) (.+)");
     private static final int EXPORTER_PORT = 17790;
     private static final int EMEA_1_INDEX = 0;
@@ -87,21 +87,21 @@ final class AlertsIT {
         runOk("lab", "start", "us_3");
         String ledger = home + "/ledger.jsonl";
         runOk("lab", "load", STRETCH, "--tag", "ha:2", "--for", "10s", "--rate", "600", "--ledger", ledger);
-        awaitAlerts("The disk of a server is full");
+        awaitAlerts("A disk is full");
         runOk("lab", "kill", "us_3");
         runOk("lab", "fill", "--undo", "us_3");
         runOk("lab", "start", "us_3");
         awaitAlerts("Healthy");
 
         runOk("lab", "partition", "emea|us");
-        awaitAlerts("The sites are cut off from each other");
+        awaitAlerts("The sites are partitioned");
         runOk("lab", "heal");
         awaitAlerts("Healthy");
 
         runOk("lab", "kill", "us");
-        awaitAlerts("A site is lost");
+        awaitAlerts("A site is down");
         rescueQuorum(EMEA_1_INDEX);
-        awaitAlerts("A rescue is running");
+        awaitAlerts("A rescue has lowered the quorum");
 
         runOk("lab", "down"); // The rescue would last for five minutes.
         startLab();
@@ -109,32 +109,31 @@ final class AlertsIT {
         runOk("lab", "partition", "emea|us");
         rescueQuorum(EMEA_1_INDEX);
         rescueQuorum(US_1_INDEX);
-        awaitAlerts("Each site decides alone");
+        awaitAlerts("Split-brain");
 
-        assertAlerts("The look at the cluster fails", "stretchc_last_look_timestamp_seconds{cluster=\"STRETCH\"} 0");
-        assertAlerts("A site may no longer be lost", "stretchc_site_loss_survivable{site=\"us\"} 1+0x5 0");
+        assertAlerts("The status check fails", "stretchc_last_look_timestamp_seconds{cluster=\"STRETCH\"} 0");
+        assertAlerts("The loss of a site is no longer tolerated", "stretchc_site_loss_survivable{site=\"us\"} 1+0x5 0");
         assertTroubleAlerts("Storage is nearly full", "servers", "storage_low");
         assertTroubleAlerts("Storage is full", "servers", "storage_full");
-        assertTroubleAlerts("An account has nearly used its storage", "servers", "account_low");
-        assertTroubleAlerts("A replica stays behind", "streams", "stays_behind");
-        assertTroubleAlerts("Two servers have no route to each other", "servers", "route_missing");
-        assertTroubleAlerts("A linked cluster is not connected", "servers", "link_lost");
-        assertTroubleAlerts("A certificate ends within 30 days", "servers", "certificate_ends_soon");
-        assertTroubleAlerts("A certificate ends within 7 days", "servers", "certificate_ends");
-        assertTroubleAlerts("A stream refuses messages", "streams", "limit_near");
-        assertTroubleAlerts("A stream is beyond its own threshold", "streams", "beyond_threshold");
-        assertTroubleAlerts("A consumer was overtaken", "streams", "consumer_overtaken");
+        assertTroubleAlerts("An account is near its storage limit", "servers", "account_low");
+        assertTroubleAlerts("A replica lags", "streams", "stays_behind");
+        assertTroubleAlerts("A route is missing", "servers", "route_missing");
+        assertTroubleAlerts("A gateway or leaf node is disconnected", "servers", "link_lost");
+        assertTroubleAlerts("A certificate expires within 30 days", "servers", "certificate_ends_soon");
+        assertTroubleAlerts("A certificate expires within 7 days", "servers", "certificate_ends");
+        assertTroubleAlerts("A stream is near a limit that rejects writes", "streams", "limit_near");
+        assertTroubleAlerts("A stream exceeds a threshold in its metadata", "streams", "beyond_threshold");
+        assertTroubleAlerts("Messages were removed before delivery", "streams", "consumer_overtaken");
         assertAlerts(
-                "The way between two sites takes twice as long",
+                "The round-trip time between sites has doubled",
                 "stretchc_site_round_trip_seconds{site=\"emea\",to=\"us\"} 0.04+0x5 0.09");
         assertAlerts(
-                "The backup of a stream is older than two days",
+                "A backup is more than two days behind",
                 "stretchc_stream_saved_timestamp_seconds{stream=\"foo\"} -200000");
-        assertAlerts("A server closes slow links", "stretchc_server_slow_links{server=\"us_1\"} 0+1x35 0");
+        assertAlerts("A server closes slow routes or gateways", "stretchc_server_slow_links{server=\"us_1\"} 0+1x35 0");
+        assertAlerts("A server restarts repeatedly", "stretchc_server_start_time_seconds{server=\"us_1\"} 1+60x30 0");
         assertAlerts(
-                "A server starts again and again", "stretchc_server_start_time_seconds{server=\"us_1\"} 1+60x30 0");
-        assertAlerts(
-                "The meta leader changes again and again",
+                "The meta leader changes repeatedly",
                 "stretchc_server_meta_leader{server=\"us_1\"} 0 1 0 1 0 1 0 1 0 1"
                         + " 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1");
     }

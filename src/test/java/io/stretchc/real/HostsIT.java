@@ -170,9 +170,9 @@ final class HostsIT {
         }
     }
 
-    /** Runs the Ansible command that {@code hosts.md} documents for a lifecycle action. */
+    /** Runs the Ansible command that {@code deployment.md} documents for a lifecycle action. */
     private void runPlaybook(String action, String server, String file) throws IOException, InterruptedException {
-        String command = Files.readString(Path.of("src/docs/hosts.md"))
+        String command = Files.readString(Path.of("src/docs/deployment.md"))
                 .replaceAll("(?s).*  " + action + ": \\[ansible-playbook, ([^\n]*)\\]\n.*", "$1")
                 .replace("{host}", "127.0.1.1")
                 .replace("{server}", server)
@@ -280,7 +280,7 @@ final class HostsIT {
                         + "'\nexport PATH='" + examples + ":"
                         + Path.of("src/test/resources/io/stretchc/hosts").toAbsolutePath()
                         + ":" + home.resolve("tools") + "':$PATH\nexec \"$@\"");
-        String declared = Files.readString(Path.of("src/docs/hosts.md"))
+        String declared = Files.readString(Path.of("src/docs/deployment.md"))
                 .replaceAll("(?s).*?```yaml\n(lifecycle:.*?)```.*", "$1")
                 .replace("[nats-host,", "[\"" + onHosts + "\", nats-host,");
         Path topology = Files.writeString(home.resolve("hosts.yaml"), text + declared);

@@ -34,14 +34,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows {@code take-over.md} as it is written, on six servers with hand-written configurations and under load. Hosts
+ * Follows {@code import.md} as it is written, on six servers with hand-written configurations and under load. Hosts
  * are directories with an address of their own, as in {@link HostsIT}. The passwords are in the configurations, in
  * included files, in configuration variables and in the environment.
  */
 @EnabledOnOs(OS.LINUX) // Only Linux routes all of 127.0.0.0/8.
 @Tag("long")
 final class TakeOverIT {
-    private static final Path DOCUMENT = Path.of("src/docs/take-over.md");
+    private static final Path DOCUMENT = Path.of("src/docs/import.md");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int FIRST_BLOCK_AFTER_THE_CHANGE = 3;
 
@@ -193,7 +193,7 @@ final class TakeOverIT {
     /** Changes a limit, and adds the document's {@code lifecycle} to the topology. */
     private void changeTopology(String document) throws IOException {
         Path topology = home.resolve("shop.yaml");
-        String lifecycle = document.replaceAll("(?s).*?```yaml\n(.*?)```.*", "$1");
+        String lifecycle = Walkthrough.firstYamlBlock(document);
         Files.writeString(
                 topology,
                 Files.readString(topology).replace("\ndefaults:\n", "\ndefaults:\n  limits: { max_payload: 2MB }\n")
@@ -241,6 +241,8 @@ final class TakeOverIT {
             Path unit = Files.writeString(
                     Files.createDirectories(home.resolve("tools")).resolve("systemctl"), SYSTEMCTL_SCRIPT);
             assertThat(unit.toFile().setExecutable(true)).isTrue();
+            Files.createSymbolicLink(
+                    home.resolve("tools/stretchc"), Path.of("stretchc").toAbsolutePath());
         }
         Path root = home.resolve("hosts/127.0.3." + number);
         Path files = Files.createDirectories(root.resolve("etc/nats"));

@@ -20,16 +20,14 @@ record Walkthrough(List<Block> blocks) {
     /** A shell script, its exit code, and some of the lines that it prints. */
     record Block(String script, int exitCode, boolean needsNatsCli, List<String> expectedLines) {
         /**
-         * Asserts that the output has the expected lines in order. Ignores ids, durations, whether a leader had to be
-         * moved, and the rest of a line that ends with {@code ...}.
+         * Asserts that the output has the expected lines in order. A line that ends with {@code ...} is a prefix.
          */
         void assertPrinted(String output) {
-            List<String> lines =
-                    output.lines().map(Walkthrough::maskVolatileText).toList();
+            List<String> lines = output.lines().map(String::stripTrailing).toList();
             int from = 0;
             for (String line : expectedLines) {
                 int at = from;
-                while (at < lines.size() && !matches(lines.get(at), maskVolatileText(line))) {
+                while (at < lines.size() && !matches(lines.get(at), line)) {
                     at++;
                 }
                 assertThat(at)
@@ -59,15 +57,11 @@ record Walkthrough(List<Block> blocks) {
         return new Walkthrough(blocks);
     }
 
-    private static boolean matches(String printed, String line) {
-        return line.endsWith(" ...") ? printed.startsWith(line.substring(0, line.length() - 4)) : printed.equals(line);
+    static String firstYamlBlock(String document) {
+        return document.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
     }
 
-    private static String maskVolatileText(String line) {
-        return line.stripTrailing()
-                .replaceAll("sha256:[0-9a-f.]+", "sha256:ID")
-                .replaceAll("--approve [0-9a-f]+", "--approve ID")
-                .replaceAll("(lead-\\S+): (?:done|already holds)", "$1: HOME")
-                .replaceAll("\\d+\\.\\d s$", "TIME");
+    private static boolean matches(String printed, String line) {
+        return line.endsWith(" ...") ? printed.startsWith(line.substring(0, line.length() - 4)) : printed.equals(line);
     }
 }

@@ -1,0 +1,106 @@
+package io.stretchc.real;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of the README and the operating guides. A lab takes the place of the production cluster. */
+@Tag("long")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+final class ManualGuidesIT {
+    private static final int FIRST_PORT = 29100;
+
+    private static final String START_PRODUCTION = """
+            cp topologies/stretch.yaml prod.yaml
+            stretchc lab up prod.yaml
+            """;
+
+    private static final String KILL_SITE = "stretchc lab kill us";
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @Test
+    void theReadmeBehavesAsDocumented() throws Exception {
+        Files.writeString(
+                home.resolve("prod.yaml"), Walkthrough.firstYamlBlock(Files.readString(Path.of("README.md"))));
+        try (var reader = open("README.md")) {
+            reader.runUntil("stretchc plan");
+            reader.prepare("stretchc lab up prod.yaml");
+            reader.runUntil("--lost");
+            reader.prepare(KILL_SITE);
+            reader.runRemaining();
+        }
+    }
+
+    @Test
+    void theRunbookRecoversFromALostSite() throws Exception {
+        try (var reader = open("src/docs/runbook.md")) {
+            reader.prepare(START_PRODUCTION + KILL_SITE);
+            reader.runRemaining();
+        }
+    }
+
+    @Test
+    void aSiteRejoinsAfterATemporaryFailover() throws Exception {
+        try (var reader = open("src/docs/disaster-recovery.md")) {
+            reader.prepare(START_PRODUCTION + KILL_SITE);
+            reader.runRemaining();
+        }
+    }
+
+    @Test
+    void theMonitoringCommandsPassOnAHealthyCluster() throws Exception {
+        try (var reader = open("src/docs/monitoring.md")) {
+            reader.prepare(START_PRODUCTION);
+            reader.runRemaining();
+        }
+    }
+
+    @Test
+    void aBackupIsRestoredToAnEmptyCluster() throws Exception {
+        try (var reader = open("src/docs/backup.md")) {
+            reader.prepare(START_PRODUCTION);
+            reader.runUntil("restore-stream");
+            reader.prepare("stretchc lab down\nstretchc lab up prod.yaml --no-streams");
+            reader.runRemaining();
+        }
+    }
+
+    /** The page upgrades to 2.15.3, so the cluster starts on a version that needs no intermediate one. */
+    @Test
+    void aChangeIsReviewedAndAppliedBeforeADrainAndAnUpgrade() throws Exception {
+        try (var reader = open("src/docs/changes.md")) {
+            reader.prepare("""
+                    commit() { git add prod.yaml; git -c user.name=test -c user.email=test@example.net commit -qm "$1"; }
+                    git init -q -b main
+                    sed 's/^  server_version: .*/  server_version: 2.15.1/' topologies/stretch.yaml > prod.yaml
+                    commit 'Declare the cluster'
+                    git checkout -q -b change
+                    git show main:prod.yaml | sed 's/placement: ha1 }/placement: ha1, max_bytes: 100MB }/' > prod.yaml
+                    commit 'Limit the stream'
+                    """);
+            reader.runUntil("--from");
+            reader.prepare("git checkout -q main\nstretchc lab up prod.yaml\ngit checkout -q change");
+            reader.runRemaining();
+        }
+    }
+
+    @Test
+    void labsAndDrillsBehaveAsDocumented() throws Exception {
+        try (var reader = open("src/docs/labs.md")) {
+            reader.runUntil("--netns");
+            NetworkAssumptions.assumeDistance();
+            reader.runRemaining();
+        }
+    }
+
+    private ManualReader open(String page) throws IOException {
+        return new ManualReader(Path.of(page), home, FIRST_PORT);
+    }
+}

@@ -1,0 +1,157 @@
+package io.stretchc.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs the {@code sh} blocks of a page in order, in a directory that has {@code stretchc} and {@code topologies}. It
+ * changes two things: labs and drills get the test's ports, and options answer the prompts of {@code apply}.
+ */
+final class ManualReader implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ManualReader.class.getName());
+    private static final Pattern LAB_UP = Pattern.compile("stretchc lab up \\S++(?!.*--netns)");
+    private static final Pattern DRILL = Pattern.compile("stretchc drill \\S+");
+    private static final Pattern INTERACTIVE_APPLY = Pattern.compile("(?m)stretchc apply (\\S+)$");
+    private static final Pattern PUBLISH = Pattern.compile("nats pub (\\S+) \"(\\w+)\"");
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration NATS_CLI_TIMEOUT = Duration.ofMinutes(2);
+    private static final int NATS_CLI_ATTEMPTS = 3;
+
+    private final Path home;
+    private final int firstPort;
+    private final Deque<Walkthrough.Block> remaining;
+
+    ManualReader(Path page, Path home, int firstPort) throws IOException {
+        this.home = home;
+        this.firstPort = firstPort;
+        remaining = new ArrayDeque<>(Walkthrough.parse(Files.readString(page)).blocks());
+        assertThat(remaining).as("the blocks of %s", page).isNotEmpty();
+        Files.createSymbolicLink(home.resolve("stretchc"), Path.of("stretchc").toAbsolutePath());
+        Files.createSymbolicLink(
+                home.resolve("topologies"), Path.of("topologies").toAbsolutePath());
+    }
+
+    /** Runs the blocks before the next one that contains this text. */
+    void runUntil(String text) throws Exception {
+        assertThat(remaining).anyMatch(block -> block.script().contains(text));
+        while (!remaining.element().script().contains(text)) {
+            runBlock(remaining.remove());
+        }
+    }
+
+    void runRemaining() throws Exception {
+        while (!remaining.isEmpty()) {
+            runBlock(remaining.remove());
+        }
+    }
+
+    /** Runs a script that is not on the page, to create the situation that the page describes. */
+    void prepare(String script) throws Exception {
+        runBlock(new Walkthrough.Block(script, 0, /* needsNatsCli= */ false, List.of()));
+    }
+
+    private void runBlock(Walkthrough.Block block) throws Exception {
+        if (block.needsNatsCli() && NatsCli.find().isEmpty()) {
+            LOG.log(System.Logger.Level.WARNING, "The nats CLI is missing; not run:\n" + block.script());
+            publishWithoutCli(block.script());
+            return;
+        }
+        Optional<String> output = block.needsNatsCli() ? runRepeatingIfHung(block) : run(block, TIMEOUT);
+        block.assertPrinted(output.orElseThrow(() -> new AssertionError(block.script() + "\ntimed out")));
+    }
+
+    /**
+     * Repeats a block of the nats CLI if it hangs. In one of 80 runs of {@code nats sub}, the consumer expires before
+     * the server sees the subscription (2.10.27), and the CLI waits forever. Repeating is safe: these blocks only read,
+     * or publish at the very beginning.
+     */
+    private Optional<String> runRepeatingIfHung(Walkthrough.Block block) throws IOException, InterruptedException {
+        Optional<String> output = Optional.empty();
+        for (int attempt = 0; attempt < NATS_CLI_ATTEMPTS && output.isEmpty(); attempt++) {
+            output = run(block, NATS_CLI_TIMEOUT);
+        }
+        return output;
+    }
+
+    /** Returns the output of a block, or empty if it timed out. */
+    private Optional<String> run(Walkthrough.Block block, Duration timeout) throws IOException, InterruptedException {
+        Path log = home.resolve("block.log");
+        var builder = new ProcessBuilder("sh", "-eu", "-c", adapt(block.script()))
+                .directory(home.toFile())
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        Map<String, String> environment = builder.environment();
+        environment.keySet().removeIf(name -> name.startsWith("NATS_"));
+        environment.put("STRETCHC_STATE", home.resolve("state").toString());
+        environment.put("XDG_CONFIG_HOME", home.toString());
+        environment.put("PATH", home + ":" + environment.get("PATH"));
+        NatsCli.find()
+                .ifPresent(cli ->
+                        environment.put("PATH", cli.toAbsolutePath().getParent() + ":" + environment.get("PATH")));
+        Process process = builder.start();
+        boolean hasEnded = process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS);
+        String output = Files.readString(log);
+        if (!hasEnded) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().waitFor();
+            LOG.log(System.Logger.Level.WARNING, block.script() + "\ntimed out, and printed\n" + output);
+            return Optional.empty();
+        }
+        assertThat(process.exitValue()).as("%s\n%s", block.script(), output).isEqualTo(block.exitCode());
+        return Optional.of(output);
+    }
+
+    private String adapt(String script) {
+        String withLabPorts = LAB_UP.matcher(script).replaceAll("$0 --ports " + firstPort);
+        String withPorts = DRILL.matcher(withLabPorts).replaceAll("$0 --ports " + firstPort);
+        return INTERACTIVE_APPLY
+                .matcher(withPorts)
+                .replaceAll(apply -> Matcher.quoteReplacement(apply.group() + approvalOptions(apply.group(1))));
+    }
+
+    /** The shell reads the plan ID, because the same block may create the plan. Only a failover uses the site. */
+    private static String approvalOptions(String planFile) {
+        String planId = "$(sed -n 's/^id: \"sha256:\\(.*\\)\"$/\\1/p' " + planFile + ")";
+        return " --approve " + planId + " --attest-lost us --reason 'killed by the test'";
+    }
+
+    private void publishWithoutCli(String script) throws Exception {
+        Map<String, String> environment = new TreeMap<>(System.getenv());
+        environment.put("STRETCHC_STATE", home.resolve("state").toString());
+        LabEnv lab = LabEnv.parse(
+                CommandRun.run(environment, "lab", "env", "--account", "acc1").out());
+        try (var client = TestClient.connect(lab.options())) {
+            Matcher publish = PUBLISH.matcher(script);
+            while (publish.find()) {
+                client.connection()
+                        .jetStream()
+                        .publish(publish.group(1), publish.group(2).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        Files.deleteIfExists(home.resolve("stretchc"));
+        Files.deleteIfExists(home.resolve("topologies"));
+        Map<String, String> environment = new TreeMap<>(System.getenv());
+        environment.put("STRETCHC_STATE", home.resolve("state").toString());
+        CommandRun.run(environment, "lab", "down"); // Also removes network namespaces.
+        TestProcesses.killAllUnder(home);
+    }
+}
