@@ -155,12 +155,19 @@ class HostileInputTest {
             for (String pointer : TopologyFields.mappings(base.topology().tree())) {
                 boolean free = pointer.equals("/defaults/extra") || pointer.endsWith("/metadata");
                 if (free || pointer.startsWith("/defaults/extra/") || kinds.add(TopologyFields.field(pointer + "/"))) {
-                    List<String> keys = free ? HostileValues.ALL : HostileValues.SYNTAX.subList(0, 5);
+                    List<String> keys = free ? freeFormKeys(pointer) : HostileValues.SYNTAX.subList(0, 5);
                     trials.add(new Trial(base + pointer, k -> base.checkKeys(pointer, k), keys));
                 }
             }
         }
         return trials;
+    }
+
+    /** In {@code extra}, the key {@code include} is a documented directive, so it is not carried as a key. */
+    private static List<String> freeFormKeys(String pointer) {
+        return HostileValues.ALL.stream()
+                .filter(key -> !(pointer.endsWith("/extra") && key.equals("include")))
+                .toList();
     }
 
     @TestFactory
