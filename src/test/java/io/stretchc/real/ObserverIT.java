@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.JetStreamApiException;
+import io.nats.client.Message;
 import io.nats.client.PullSubscribeOptions;
 import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.Placement;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -116,7 +118,13 @@ final class ObserverIT {
         }
         var pull = stream.subscribe(
                 "foo.*", PullSubscribeOptions.builder().durable("dur").build());
-        for (var message : pull.fetch(2, Duration.ofSeconds(5))) {
+        // A pull request is lost while the new consumer has no leader.
+        var messages = new ArrayList<Message>();
+        await().until(() -> {
+            messages.addAll(pull.fetch(2 - messages.size(), Duration.ofSeconds(5)));
+            return messages.size() == 2;
+        });
+        for (Message message : messages) {
             message.ackSync(Duration.ofSeconds(60));
         }
         return placed;
