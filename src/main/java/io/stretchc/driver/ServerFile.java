@@ -3,6 +3,7 @@ package io.stretchc.driver;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.compiler.compile.TagsLine;
+import io.stretchc.compiler.files.FileChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
@@ -51,10 +52,10 @@ public final class ServerFile {
         }
     }
 
-    /** Deletes the file of a removed server, unless it was edited in more than its tags. */
+    /** Deletes the file of a removed server, unless it was edited in more than its tags and comments. */
     static void deleteIfUnedited(Path file, String formerText) {
         try {
-            if (TagsLine.withTags(Files.readString(file), List.of()).equals(TagsLine.withTags(formerText, List.of()))) {
+            if (FileChange.hasSameSettings(withoutTags(Files.readString(file)), withoutTags(formerText))) {
                 Files.delete(file);
             }
         } catch (IOException e) {
@@ -75,6 +76,10 @@ public final class ServerFile {
                 action.server(),
                 text -> Optional.of(text.endsWith(line) ? text : text.stripTrailing() + "\n" + line),
                 "Added the feature flag to " + file + ".");
+    }
+
+    private static String withoutTags(String text) {
+        return TagsLine.withTags(text, List.of()).orElse(text);
     }
 
     private static Outcome edit(

@@ -94,4 +94,22 @@ class ServerFileTest {
     private Path configuration(String text) throws IOException {
         return Files.writeString(directory.resolve("us_1.conf"), text);
     }
+
+    @Test
+    void theFileOfARemovedServerIsDeletedIfOnlyItsCommentsDiffer() throws IOException {
+        Path file = configuration("# compiled by another version\n" + BEFORE);
+
+        ServerFile.deleteIfUnedited(file, BEFORE);
+
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void theFileOfARemovedServerIsKeptIfASettingWasEdited() throws IOException {
+        Path file = configuration(BEFORE.replace("4222", "4223"));
+
+        ServerFile.deleteIfUnedited(file, BEFORE);
+
+        assertThat(file).exists();
+    }
 }

@@ -57,8 +57,6 @@ final class CompiledFiles {
     private static boolean differsOnlyInTags(FileChange change) {
         Optional<String> before = TagsLine.withTags(change.before(), List.of());
         Optional<String> after = TagsLine.withTags(change.after(), List.of());
-        return before.isPresent()
-                && after.isPresent()
-                && !new FileChange(change.path(), change.kind(), before.get(), after.get()).affectsSettings();
+        return before.isPresent() && after.isPresent() && FileChange.hasSameSettings(before.get(), after.get());
     }
 }

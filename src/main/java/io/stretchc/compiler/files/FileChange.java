@@ -21,7 +21,12 @@ public record FileChange(String path, Kind kind, String before, String after) {
     public boolean affectsSettings() {
         return !path.endsWith(".md")
                 && !path.equals(Manifest.FILE_NAME)
-                && (kind != Kind.CHANGE || !settingLines(before).equals(settingLines(after)));
+                && (kind != Kind.CHANGE || !hasSameSettings(before, after));
+    }
+
+    /** Returns whether two configurations differ at most in comments and empty lines. */
+    public static boolean hasSameSettings(String first, String second) {
+        return settingLines(first).equals(settingLines(second));
     }
 
     private static List<String> settingLines(String text) {
