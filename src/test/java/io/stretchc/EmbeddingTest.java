@@ -63,7 +63,7 @@ class EmbeddingTest {
 
         // Render the plan.
         String id = new PlanCodec().id(plan);
-        assertThat(TextPlan.render(new PlanView(plan, id, "plan.yaml"))).contains(id, "Remove us_1");
+        assertThat(TextPlan.render(new PlanView(plan, id, "plan.yaml"))).contains(id, "remove-us_1");
 
         // Apply the plan through interfaces that the program implements.
         var cluster = new SimulatedCluster(World.of(seen, topology));

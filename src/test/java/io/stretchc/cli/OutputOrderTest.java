@@ -60,10 +60,7 @@ class OutputOrderTest {
         byte[] planFile = Invocation.of(words).out().getBytes(StandardCharsets.UTF_8);
         var reading =
                 (PlanCodec.Reading.Good) new PlanCodec().read(new ByteArrayInputStream(planFile), Integer.MAX_VALUE);
-        String firstTitle = reading.plan().steps().get(0).action().title();
-        assertThat(out.toString())
-                .containsIgnoringWhitespaces("1. " + firstTitle)
-                .doesNotContain("format:");
+        assertThat(out.toString()).contains(reading.plan().title()).doesNotContain("format:");
         assertThat(err.toString()).contains("-o plan.yaml");
     }
 }

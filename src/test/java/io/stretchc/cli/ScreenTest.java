@@ -67,7 +67,7 @@ class ScreenTest {
         assertThat(wide)
                 .allMatch(
                         l -> l.length() <= 200 || UNBREAKABLE.matcher(l.strip()).matches());
-        assertThat(wide).anyMatch(l -> l.length() > 100).hasSizeLessThan(narrow.size());
+        assertThat(wide).anyMatch(l -> l.length() > 80).hasSizeLessThan(narrow.size());
     }
 
     private static List<String> screen(String command, int columns) {

@@ -63,7 +63,7 @@ final class NameRules implements Rule {
             String name = stream.name().text();
             streams.checkSyntax(name, path.child("name"));
             String message = Messages.format("""
-                    Stream `%s` is declared twice.""", StreamLabel.of(stream));
+                    Stream `%s` is declared twice.""", stream.qualifiedName());
             streams.registerUnique(Code.TP101, stream.account() + " " + name, path.child("name"), message);
         });
     }

@@ -73,7 +73,7 @@ final class PlacementRules implements Rule {
             int surviving = stream.replicas() - candidates.maxReplicasIn(site.name());
             boolean odd = stream.replicas() % 2 == 1; // An even number of replicas is reported as PL110.
             if (odd && surviving > 0 && surviving <= stream.replicas() / 2) {
-                withoutQuorum.add(Messages.quote(StreamLabel.of(stream)) + " (" + surviving + "/" + stream.replicas()
+                withoutQuorum.add(Messages.quote(stream.qualifiedName()) + " (" + surviving + "/" + stream.replicas()
                         + " replicas left)");
             }
         }
@@ -167,7 +167,7 @@ final class PlacementRules implements Rule {
         Path replicasPath = path.child("replicas");
         int matching = candidates.matching().size();
         String ofPlacement = stream.placement() == null ? "" : " of placement " + Messages.quote(stream.placement());
-        String label = StreamLabel.of(stream);
+        String label = stream.qualifiedName();
         if (stream.replicas() > 1 && stream.replicas() % 2 == 0) {
             diagnostics.add(Code.PL110, replicasPath, """
                     Stream `%s` has %s replicas, which tolerate no more failures than %s.
@@ -248,7 +248,7 @@ final class PlacementRules implements Rule {
             diagnostics.add(Code.PL106, path.child("replicas"), """
                     Stream `%s` is lost if its site is lost: it has only one replica.
 
-                    Use 3 replicas across sites, or protect the stream with a mirror or backups.""", StreamLabel.of(stream));
+                    Use 3 replicas across sites, or protect the stream with a mirror or backups.""", stream.qualifiedName());
         } else if (!candidates.hasDoubtfulServer() && candidates.sites().size() == 1) {
             diagnostics.add(
                     Code.PL106,
@@ -258,7 +258,7 @@ final class PlacementRules implements Rule {
                     Stream `%s` is lost if site `%s` is lost: all its replicas are in that site.
 
                     Place it across sites, or protect it with a mirror in another site or with backups.""",
-                    StreamLabel.of(stream),
+                    stream.qualifiedName(),
                     candidates.sites().get(0));
         } else if (!candidates.hasDoubtfulServer()) {
             int minority = stream.replicas() / 2;
@@ -276,7 +276,7 @@ final class PlacementRules implements Rule {
                         replicas.
 
                         Tag %s [server|servers] in one site and %s in another, and place the stream by that tag.""",
-                                StreamLabel.of(stream),
+                                stream.qualifiedName(),
                                 site,
                                 matching,
                                 stream.replicas() - minority,

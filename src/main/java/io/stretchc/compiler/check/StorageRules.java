@@ -66,7 +66,7 @@ final class StorageRules implements Rule {
                         Stream `%s` has no limits. If it fills `max_file_store`, its servers reject writes for all
                         streams.
 
-                        Set `max_bytes`, `max_age` or `max_msgs`.""", StreamLabel.of(stream));
+                        Set `max_bytes`, `max_age` or `max_msgs`.""", stream.qualifiedName());
             }
         });
     }
@@ -136,7 +136,7 @@ final class StorageRules implements Rule {
                         `max_file_store` is %s bytes.
 
                         Raise `max_file_store` on these servers to at least %s bytes, or lower `max_bytes` of the
-                        streams.""", opening, StreamLabel.of(stream), needed, full, shortage.limit(), needed);
+                        streams.""", opening, stream.qualifiedName(), needed, full, shortage.limit(), needed);
                 return false;
             }
         }
@@ -196,7 +196,7 @@ final class StorageRules implements Rule {
                         Stream `%s` does not fit in its account: the account's streams reserve %s bytes of %s
                         storage (`max_bytes` times `replicas`), but its limit is %s bytes.
 
-                        Raise the account's limit, or lower `max_bytes` of its streams.""", StreamLabel.of(stream), reserved, storage, limit.count());
+                        Raise the account's limit, or lower `max_bytes` of its streams.""", stream.qualifiedName(), reserved, storage, limit.count());
                 return;
             }
         }

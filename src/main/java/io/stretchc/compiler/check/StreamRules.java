@@ -23,7 +23,7 @@ final class StreamRules implements Rule {
             if (stream.account().equals(AccountName.GLOBAL)) {
                 checkGlobalAccountHasJetStream(topology.source().access(), path.child("account"), diagnostics);
             }
-            String name = Messages.quote(StreamLabel.of(stream));
+            String name = Messages.quote(stream.qualifiedName());
             if (config.mirror() != null) {
                 checkMirror(config, name, path, diagnostics);
             }
@@ -103,7 +103,7 @@ final class StreamRules implements Rule {
                     Publish to a stream with `retention: limits`, let the work queue source from it, and mirror that
                     stream instead.""",
                     stream.account() + "/" + mirrored.name(),
-                    StreamLabel.of(stream));
+                    stream.qualifiedName());
         }
     }
 
@@ -123,7 +123,7 @@ final class StreamRules implements Rule {
                         Clients cannot use stream `%s` as a bucket: it is named like one, but lacks the subject
                         `%s`.
 
-                        Declare it with `%s` instead of `name`, or rename the stream.""", StreamLabel.of(stream), subject, key);
+                        Declare it with `%s` instead of `name`, or rename the stream.""", stream.qualifiedName(), subject, key);
             }
         });
     }

@@ -51,13 +51,13 @@ final class SubjectRules implements Rule {
                     Narrow the subject, or set `no_ack: true`. Without it, `$JS.EVENT.>` and `$SYS.ACCOUNT.>` are
                     the only reserved subjects that a stream can store.""",
                     subject,
-                    StreamLabel.of(stream),
+                    stream.qualifiedName(),
                     subject.startsWith("$SYS") ? "`$SYS.>`" : "`$JS.>`");
         } else if (subject.equals(">") && stream.replicas() != 1) {
             diagnostics.add(Code.ST102, path, """
                     Stream `%s` cannot have %s replicas: nats-server allows only one for the subject `>`.
 
-                    Narrow the subject, or set `replicas: 1`.""", StreamLabel.of(stream), stream.replicas());
+                    Narrow the subject, or set `replicas: 1`.""", stream.qualifiedName(), stream.replicas());
         }
     }
 
@@ -77,7 +77,7 @@ final class SubjectRules implements Rule {
                     Code.ST103, path, new Link(other, "overlapping subject"), """
                     Subject `%s` of stream `%s` overlaps another stream subject in the same account.
 
-                    Use distinct subjects, or copy the messages with `sources`.""", subject, StreamLabel.of(stream));
+                    Use distinct subjects, or copy the messages with `sources`.""", subject, stream.qualifiedName());
             return;
         }
         claimed.add(subject, path);

@@ -80,4 +80,9 @@ public record StreamSpec(
 
     /** A subject transform, or the {@code republish} rule of a stream. */
     public record Rewrite(@Nullable String src, String dest, boolean headersOnly) {}
+
+    /** Returns {@code ACCOUNT/STREAM}, or only the name if the stream lacks its account. */
+    public String qualifiedName() {
+        return account.text().isEmpty() ? name.text() : account + "/" + name;
+    }
 }
