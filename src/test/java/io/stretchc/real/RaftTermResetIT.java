@@ -95,8 +95,11 @@ final class RaftTermResetIT {
     private static boolean tryConverge(SiteLossLab lab, List<String> repairs) throws IOException {
         Files.deleteIfExists(lab.plan());
         CommandRun planned = lab.run("plan", lab.topology(), "-o", lab.plan().toString());
-        if (!Files.exists(lab.plan())) {
-            return planned.code() == 0;
+        if (planned.code() != 0) {
+            return false;
+        }
+        if (PlanFiles.read(lab.plan()).steps().isEmpty()) {
+            return true;
         }
         lab.run(
                 "apply",
