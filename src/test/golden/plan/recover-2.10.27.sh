@@ -1,11 +1,11 @@
 #!/bin/sh
 # Fail over from site us (permanently lost)
-# plan sha256:a4584dccdec934e30bb5fa13b7bb05121cfff924054bc1bd00f3c0a9b6257c86
+# plan sha256:db5eb5350aaeca961ccd839d03706069bde5fe28a9f4b3bddc63b40917062411
 # Warning: Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable.
-# Warning: Undeclared streams with all replicas on the lost servers cannot be detected yet, and are not in this plan. If `apply` finds one, it stops before removing any peer: create a new plan to continue.
+# Warning: This plan may miss streams that are not in the topology and had all their replicas on the lost servers: they can only be listed once the meta group has a leader. If `apply` then finds one, it stops before removing any peer, and you must create a new plan.
 SYSTEM=--context=admin
 CLUSTER=STRETCH
-[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-a4584dccdec9.progress
+[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-db5eb5350aae.progress
 set -u
 
 fail() { printf 'Error: %s\n' "$1" >&2; exit 5; }

@@ -1,6 +1,6 @@
 # A plan of stretchc. Its id covers every line below: do not edit it, plan again.
 format: 2
-id: "sha256:a4584dccdec934e30bb5fa13b7bb05121cfff924054bc1bd00f3c0a9b6257c86"
+id: "sha256:db5eb5350aaeca961ccd839d03706069bde5fe28a9f4b3bddc63b40917062411"
 scenario:
   kind: recover
   site: us
@@ -52,7 +52,7 @@ consumers:
 point_of_no_return: move-APP-foo
 warnings:
   - "Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable."
-  - "Undeclared streams with all replicas on the lost servers cannot be detected yet, and are not in this plan. If `apply` finds one, it stops before removing any peer: create a new plan to continue."
+  - "This plan may miss streams that are not in the topology and had all their replicas on the lost servers: they can only be listed once the meta group has a leader. If `apply` then finds one, it stops before removing any peer, and you must create a new plan."
 steps:
   -
     id: census

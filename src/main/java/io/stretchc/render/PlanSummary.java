@@ -48,7 +48,7 @@ public final class PlanSummary {
         String count = Messages.formatCount(steps.size(), "step");
         for (int i = 0; i < steps.size(); i++) {
             if (plan.isPointOfNoReturn(steps.get(i))) {
-                return count + ". Step " + (i + 1) + " is the first that is irreversible: "
+                return count + ". The first irreversible one is step " + (i + 1) + ": "
                         + Messages.escapeControls(steps.get(i).action().title()) + ".";
             }
         }

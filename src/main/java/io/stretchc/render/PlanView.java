@@ -51,6 +51,11 @@ public record PlanView(
         return command.toString();
     }
 
+    /** Returns the command for a terminal, where {@code apply} asks for the approvals unless it reads standard input. */
+    String interactiveApplyCommand() {
+        return file.equals("-") ? applyCommand() : "stretchc apply " + ShellWord.quote(file);
+    }
+
     /** Returns the state of a step, or null if the view shows no run. */
     @Nullable
     StepState stateOf(StepId step) {

@@ -23,6 +23,10 @@ public record Screen(int columns, boolean colour) {
     private static final String BULLET = "  - ";
     private static final String BULLET_INDENT = "    ";
     private static final char ESCAPE = '\u001b';
+
+    /** The start of a command line, as opposed to a sentence about stretchc. */
+    private static final Pattern COMMAND_START = Pattern.compile("stretchc (?!cannot |does |did )");
+
     private static final Pattern HEADING_OR_EXAMPLE = Pattern.compile("(#| {4}).*");
     private static final Pattern BLANK_OR_NEW_BLOCK = Pattern.compile("|[ #-].*");
 
@@ -186,6 +190,11 @@ public record Screen(int columns, boolean colour) {
 
     private static boolean isCommandAt(String text, int start) {
         boolean isAtStartOrAfterColon = start == 0 || text.startsWith(": ", start - 2);
-        return text.startsWith("$ ", start) || (isAtStartOrAfterColon && text.startsWith("stretchc ", start));
+        return text.startsWith("$ ", start)
+                || (isAtStartOrAfterColon
+                        && COMMAND_START
+                                .matcher(text)
+                                .region(start, text.length())
+                                .lookingAt());
     }
 }

@@ -65,7 +65,8 @@ public record TextPlan(Screen screen, TextLines text) {
             addWarnings(plan);
             addSteps(view, detail);
             if (!view.file().isEmpty()) {
-                text.add("\nTo apply this plan\n" + INDENT + Messages.escapeControls(view.applyCommand()) + "\n");
+                String command = screen.isTerminal() ? view.interactiveApplyCommand() : view.applyCommand();
+                text.add("\nTo apply this plan\n" + INDENT + Messages.escapeControls(command) + "\n");
             }
         }
         return screen.wrapLines(text.toString());

@@ -36,7 +36,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
 
                     The id of this plan is %s.
 
-                    Review the plan with `stretchc show`, then pass at least the first %s characters of its id.""", Messages.sanitize(options.approve()), planId, MIN_ID_DIGITS);
+                    Review the plan with `stretchc show`, then pass `--approve %s`.""", Messages.sanitize(options.approve()), planId, shortId());
         }
     }
 
@@ -71,11 +71,12 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
             } else {
                 requireAnswer(
                         site.text(),
+                        "Site",
                         Messages.format("""
                     stretchc cannot tell a site that is down from one that is partitioned. Failing over from a
                     running site causes split-brain.
 
-                    To confirm that the servers of site `%s` are down and fenced, type the name of the site:""", site),
+                    To confirm that the servers of site `%s` are down and fenced, type its name.""", site),
                         Messages.format("""
                     site `%s` has not been declared lost
 
@@ -101,9 +102,11 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     private String askReason(SiteName site) throws ApplyFailure {
         String reason = options.reason();
         if (reason == null || reason.isBlank()) {
+            console.err().println();
             reason = console.ask(
-                    Messages.format("How did you verify that site `%s` is down? (recorded in the journal):", site)
-                            + " ");
+                    Messages.format(
+                            "How did you verify that site `%s` is down? The journal records your answer.", site),
+                    "Reason");
         }
         if (reason.isBlank()) {
             throw ApplyFailure.refused(
@@ -129,9 +132,9 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         if (serversToCopy.isEmpty() || driver.copies()) {
             return Consent.Copies.MADE;
         }
-        requireAnswer("copied", Messages.format("""
+        requireAnswer("copied", "Answer", Messages.format("""
                     The plan needs a store backup of %s. Copy the store directory of [that server|each of them]
-                    while it runs, then type `copied`:""", serversToCopy), Messages.format("""
+                    while it runs, then type `copied`.""", serversToCopy), Messages.format("""
                     the plan needs a store backup of %s
 
                     stretchc cannot copy stores here: the topology has no `lifecycle.copy` command.
@@ -147,9 +150,14 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
             throw missingApproval();
         }
         printSummary();
+        if (options.yes()) {
+            console.say(Messages.format(
+                    "`--yes` cannot approve irreversible steps. To skip this question, pass `--approve %s`.",
+                    shortId()));
+        }
         String answer = console.ask(
-                Messages.format("Apply plan %s to cluster `%s`? Type `yes` to approve:", shortId(), plan.cluster())
-                        + " ");
+                Messages.format("Apply plan %s to cluster `%s`? Type `yes` to approve.", shortId(), plan.cluster()),
+                "Answer");
         if (!answer.equals("yes") && !matchesPlanId(answer)) {
             throw cancelled("yes");
         }
@@ -192,14 +200,16 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     /**
      * Requires the operator to type an answer.
      *
+     * @param label the short prompt below the question
      * @param refusal the refusal if there is no terminal
      */
-    private void requireAnswer(String expectedAnswer, String question, String refusal) throws ApplyFailure {
+    private void requireAnswer(String expectedAnswer, String label, String question, String refusal)
+            throws ApplyFailure {
         if (!canAsk()) {
             throw ApplyFailure.refused(Reason.CONSENT_MISSING, "%s", refusal);
         }
         console.err().println();
-        if (!console.ask(question + " ").equals(expectedAnswer)) {
+        if (!console.ask(question, label).equals(expectedAnswer)) {
             throw cancelled(expectedAnswer);
         }
     }

@@ -44,7 +44,7 @@ final class EmptyStores implements EmptyStoreConfirmation {
         return options.canAsk(console)
                 && console.ask(Messages.format("""
                     Server `%s` must start with an empty store, which stretchc cannot verify. On host `%s`, rename
-                    `%s` if it contains files. Then type `empty`:""", server.name(), server.host(), server.storeDir()) + " ")
+                    `%s` if it contains files. Then type `empty`.""", server.name(), server.host(), server.storeDir()), "Answer")
                         .equals("empty");
     }
 

@@ -120,7 +120,7 @@ public record RecommendationPresenter(
     private PlanResult ask(LossQuestion question, PlanInput input) {
         var advice = new LossAdvice(question, input, commandArguments);
         if (console.isInteractive()) {
-            String answer = console.ask(advice.prompt()).toLowerCase(Locale.ROOT);
+            String answer = console.ask(advice.prompt(), "Answer").toLowerCase(Locale.ROOT);
             if (answer.equals("lost")) {
                 return question.ifLost();
             }

@@ -39,6 +39,7 @@ public record Console(
         WaitIndicator waitIndicator)
         implements ProgressListener {
     private static final int MAX_ANSWER_BYTES = 256;
+    private static final int DEFAULT_COLUMNS = 80;
 
     public Console(
             PrintWriter out,
@@ -163,6 +164,16 @@ public record Console(
     /** Returns whether both streams are terminals, so that the operator can be prompted. */
     public boolean isInteractive() {
         return terminal.out() && terminal.err();
+    }
+
+    /**
+     * Prints a question on lines of its own, and reads the answer after a short label, which leaves room for typing.
+     * The question is wrapped even if the terminal does not report its width.
+     */
+    public String ask(String question, String label) {
+        int columns = terminal.columns() == 0 ? DEFAULT_COLUMNS : terminal.columns();
+        err().println(new Screen(columns, colour.err()).wrapLines(question));
+        return ask("  " + label + ": ");
     }
 
     /** Prompts the operator, and returns the answer; empty if there is no input. */

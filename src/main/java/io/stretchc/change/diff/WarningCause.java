@@ -458,7 +458,8 @@ public sealed interface WarningCause {
             String values = changes.stream().map(SettingChange::describe).collect(Collectors.joining(", "));
             return Messages.format("""
                     As soon as this change is applied, nats-server deletes the messages that the new settings do not
-                    retain: %s. To keep them, first run `stretchc backup TOPOLOGY --out DIR`.""", values);
+                    retain: %s. To be able to restore those messages, run `stretchc backup TOPOLOGY --out DIR` before
+                    you apply the change.""", values);
         }
 
         @Override

@@ -49,8 +49,8 @@ final class WriteAvailability {
             String summary = writable.isEmpty()
                     ? "The meta group has a leader again: streams can be created and changed."
                     : Messages.format("""
-                            The cluster accepts writes again: the meta group has a leader, and %s of %s unavailable
-                            [stream|streams] regained quorum.""", writable.size(), writable.size() + unavailable.size());
+                            The cluster accepts writes again: the meta group has a leader, and %s
+                            [stream has|streams have] regained quorum.""", writable.size());
             if (unavailable.isEmpty()) {
                 return summary;
             }

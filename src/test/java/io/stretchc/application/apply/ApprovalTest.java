@@ -47,6 +47,7 @@ class ApprovalTest {
     private @Nullable String approvedId = ID;
     private Plan plan = LostSite.recover("2.10.27");
     private Console console = console(Terminal.NONE, "");
+    private boolean yes;
     private boolean copiesMade;
     private boolean storesEmpty;
     private @Nullable String pauseAfter;
@@ -92,6 +93,16 @@ class ApprovalTest {
                 .doesNotContain(irreversible.id().text());
         new GoldenFile(Path.of("src/test/golden/executor/approval-prompt.txt"))
                 .assertMatches(shown.toString().stripTrailing() + "\n");
+    }
+
+    @Test
+    void yesAtATerminalNamesTheOptionThatApprovesIrreversibleSteps() throws ApplyFailure {
+        approvedId = null;
+        yes = true;
+        typeAtTerminal("yes\nus\nfire\ncopied\n");
+
+        assertThat(consent().how()).isEqualTo("terminal");
+        assertThat(shown.toString()).contains("`--yes`", "`--approve " + "a".repeat(12) + "`");
     }
 
     @Test
@@ -178,7 +189,7 @@ class ApprovalTest {
                 "plan.yaml",
                 null,
                 approvedId,
-                false,
+                yes,
                 List.of(),
                 null,
                 copiesMade,

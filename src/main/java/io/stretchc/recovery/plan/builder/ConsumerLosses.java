@@ -105,8 +105,9 @@ final class ConsumerLosses {
             return Optional.empty();
         }
         return Optional.of(PlanWarning.of(WarningKind.CONSUMERS_UNLISTED, """
-                The consumers of %s cannot be listed. Any without a surviving replica will be reset to their
-                deliver policy. To recover their positions, see `stretchc.json` in a backup of the stream.""", streams));
+                The consumers of %s cannot be listed. A consumer that has no surviving replica restarts from its
+                deliver policy, so it may redeliver or skip messages. To recover its position, see `stretchc.json` in
+                a backup of the stream.""", streams));
     }
 
     /** Finds the healthy single-replica consumers that are at risk because a running server leaves their stream. */

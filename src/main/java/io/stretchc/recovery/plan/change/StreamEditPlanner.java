@@ -138,7 +138,7 @@ final class StreamEditPlanner {
             findings.warn(
                     WarningKind.MESSAGES_DELETED,
                     "Stream `%s` immediately deletes the messages that its new settings do not retain. To"
-                            + " keep them, run `stretchc backup` first.",
+                            + " be able to restore them, run `stretchc backup` first.",
                     stream.id());
         }
         List<SettingChange> permanent =

@@ -50,12 +50,12 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
     public String prompt() {
         String lost = "Type `lost` for a permanent loss";
         if (!(question.ifAway() instanceof PlanResult.Planned)) {
-            return whatToFindOut() + "\n" + lost + ". For a temporary outage, press Enter and wait: ";
+            return whatToFindOut() + "\n" + lost + ". For a temporary outage, press Enter and wait.";
         }
         if (question.ifLost() instanceof PlanResult.Planned) {
-            return whatToFindOut() + "\n" + lost + ", or `unavailable` for a temporary outage: ";
+            return whatToFindOut() + "\n" + lost + ", or `unavailable` for a temporary outage.";
         }
-        return whatToFindOut() + "\nType `unavailable` for a temporary outage: ";
+        return whatToFindOut() + "\nType `unavailable` for a temporary outage.";
     }
 
     /** Returns a refusal as a step of {@code status}. */
@@ -88,7 +88,8 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
                 && planned.plan().strategy().technique() == null;
         String instruction = needsMachines
                 ? "When the machines are back, let " + name + " rejoin:"
-                : "Fail over until " + unreachable().with("returns:", "return:");
+                : "Restore only the meta group until " + unreachable().with("returns.", "return.")
+                        + " Streams without quorum still reject writes:";
         return stepFor(
                 question.ifAway(),
                 NextStep.run(NextStep.Kind.PLAN_AWAY, instruction, command("--unavailable", "plan.yaml")));

@@ -423,7 +423,7 @@ public final class ScenarioSelector {
         if (titles.isEmpty()) {
             return "";
         }
-        return " The plan begins with: " + titles.get(0) + ".";
+        return " First change: " + titles.get(0) + ".";
     }
 
     private Recommendation upgrade() {

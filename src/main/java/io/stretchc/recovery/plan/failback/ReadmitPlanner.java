@@ -238,7 +238,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         if (!streamsWithoutSurvivor().isEmpty()) {
             findings.warn(WarningKind.STREAM_REVIVED_EMPTY, """
                 %s may lose [its|their] last replica, and come back EMPTY and accept writes: no reachable server
-                has one. Back up the old stores before they are emptied.""", streamsWithoutSurvivor());
+                has one. Back up the old stores before you apply this plan.""", streamsWithoutSurvivor());
         }
     }
 }

@@ -69,9 +69,12 @@ public final class RestorePlanner extends StreamFailbackPlanner {
 
     @Override
     protected void addScenarioWarnings() {
-        findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
-                Do not start the old %s again. The meta group rejects removed names, and a stand-in may be using
-                the same name.""", returningServers.formerNames());
+        String standInNote = returningServers.standIns().isEmpty() ? "" : " Stand-ins have also taken over old names.";
+        findings.warn(
+                WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
+                "Do not start the old %s again: the meta group rejects removed names.%s",
+                returningServers.formerNames(),
+                standInNote);
         warnAboutOldStores(returningServers.formerNames());
 
         findings.addWarning(

@@ -249,8 +249,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (!stores.isEmpty()) {
             findings.warn(WarningKind.OLD_STORES_MAY_HOLD_MESSAGES, """
                 The old stores may have the last messages acknowledged before the outage, which no other server
-                has. Back them up before they are emptied: %s. `stretchc salvage` extracts messages from a store
-                backup.""", stores);
+                has. Back them up first: %s. This plan starts the servers with empty stores: your
+                `lifecycle.set_aside` command moves the old ones away, or else you must. `stretchc salvage`
+                extracts messages from a store backup.""", stores);
         }
     }
 
