@@ -88,7 +88,7 @@ final class DiffCommand extends AbstractCommand {
             names = "--acknowledge-from",
             paramLabel = "FILE",
             description =
-                    "Accept the critical findings that this file, usually the pull request description, lists in lines of the form `stretchc-acknowledge: ID`. An id is valid for one finding and one OLD topology.")
+                    "Accept the critical findings that this file, usually the pull request description, lists in lines of the form `stretchc-acknowledge: ID`. An ID expires when its finding or OLD changes.")
     private @Nullable String acknowledgementFile;
 
     @Option(names = "--exit-code", description = "Exit with code 3 if servers, accounts or streams change.")

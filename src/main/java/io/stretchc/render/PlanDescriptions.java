@@ -68,7 +68,7 @@ final class PlanDescriptions {
             return "Messages that exceed the new stream limits are deleted immediately.";
         }
         if (streamChanges.stream().map(Step::action).anyMatch(PlanDescriptions::movesReplicaOrLeader)) {
-            return "None. A replica is removed only after other replicas have all its messages.";
+            return "None. Moving replicas or leaders deletes no messages.";
         }
         return "None. No replica moves.";
     }

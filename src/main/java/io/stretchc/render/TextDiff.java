@@ -53,8 +53,8 @@ public final class TextDiff {
         String request = Messages.format("""
                 %s critical [finding is|findings are] not acknowledged
 
-                To accept the risk, add [this line|these lines] to the pull request description, and run the check
-                again. Locally, save the text in a file and pass `--acknowledge-from FILE`.""", findings.size());
+                To accept the risk, add the [line|lines] below to the pull request description, outside any quote, and
+                run the check again. Locally, save [that line|those lines] in a file and pass `--acknowledge-from FILE`.""", findings.size());
         return request + "\n" + lines
                 + DiffDescriptions.describeUnmatchedIds(review)
                         .map(note -> "\n\n" + note)

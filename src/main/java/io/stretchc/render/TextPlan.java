@@ -123,7 +123,7 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void addDetailsCommand(PlanView view) {
         if (!view.file().isEmpty()) {
-            text.add(INDENT + "To see each step: " + Messages.escapeControls(view.detailsCommand()) + "\n");
+            text.add(INDENT + "For the details of each step: " + Messages.escapeControls(view.detailsCommand()) + "\n");
         }
     }
 

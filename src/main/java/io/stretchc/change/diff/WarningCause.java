@@ -457,9 +457,8 @@ public sealed interface WarningCause {
         public String detail() {
             String values = changes.stream().map(SettingChange::describe).collect(Collectors.joining(", "));
             return Messages.format("""
-                    As soon as this change is applied, nats-server deletes the messages that the new settings do not
-                    retain: %s. To be able to restore those messages, run `stretchc backup TOPOLOGY --out DIR` before
-                    you apply the change.""", values);
+                    Retention is reduced: %s. When you apply this change, nats-server immediately deletes every message
+                    that the new settings do not retain. To save a copy first, run `stretchc backup TOPOLOGY --out DIR`.""", values);
         }
 
         @Override
