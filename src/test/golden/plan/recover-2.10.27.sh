@@ -1,11 +1,11 @@
 #!/bin/sh
 # Fail over from site us (permanently lost)
-# plan sha256:db5eb5350aaeca961ccd839d03706069bde5fe28a9f4b3bddc63b40917062411
+# plan sha256:ab13b31bcd7c6b4b594277955831f074f9b0bb644737b0e5846dbf63b7c37655
 # Warning: Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable.
-# Warning: This plan may miss streams that are not in the topology and had all their replicas on the lost servers: they can only be listed once the meta group has a leader. If `apply` then finds one, it stops before removing any peer, and you must create a new plan.
+# Warning: Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan.
 SYSTEM=--context=admin
 CLUSTER=STRETCH
-[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-db5eb5350aae.progress
+[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-ab13b31bcd7c.progress
 set -u
 
 fail() { printf 'Error: %s\n' "$1" >&2; exit 5; }

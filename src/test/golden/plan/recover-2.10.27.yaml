@@ -1,6 +1,6 @@
 # A plan of stretchc. Its id covers every line below: do not edit it, plan again.
 format: 2
-id: "sha256:db5eb5350aaeca961ccd839d03706069bde5fe28a9f4b3bddc63b40917062411"
+id: "sha256:ab13b31bcd7c6b4b594277955831f074f9b0bb644737b0e5846dbf63b7c37655"
 scenario:
   kind: recover
   site: us
@@ -52,7 +52,7 @@ consumers:
 point_of_no_return: move-APP-foo
 warnings:
   - "Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable."
-  - "This plan may miss streams that are not in the topology and had all their replicas on the lost servers: they can only be listed once the meta group has a leader. If `apply` then finds one, it stops before removing any peer, and you must create a new plan."
+  - "Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan."
 steps:
   -
     id: census

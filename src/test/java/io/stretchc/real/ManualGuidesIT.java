@@ -57,7 +57,8 @@ final class ManualGuidesIT {
     @Test
     void theMonitoringCommandsPassOnAHealthyCluster() throws Exception {
         try (var reader = open("src/docs/monitoring.md")) {
-            reader.prepare(START_PRODUCTION);
+            // The first elections may put leaders outside their preferred site.
+            reader.prepare(START_PRODUCTION + "stretchc plan prod.yaml -o plan.yaml\nstretchc apply plan.yaml");
             reader.runRemaining();
         }
     }

@@ -1,6 +1,7 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
@@ -31,12 +32,17 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     void checkId() throws ApplyFailure {
         if (options.approve() != null && !matchesPlanId(options.approve())) {
             throw ApplyFailure.refused(
-                    Reason.APPROVAL_OF_OTHER_PLAN, """
+                    Reason.APPROVAL_OF_OTHER_PLAN,
+                    """
                     `--approve %s` does not match this plan
 
                     The id of this plan is %s.
 
-                    Review the plan with `stretchc show`, then pass `--approve %s`.""", Messages.sanitize(options.approve()), planId, shortId());
+                    Review the plan with %s, then pass `--approve %s`.""",
+                    Messages.sanitize(options.approve()),
+                    planId,
+                    showCommand(),
+                    shortId());
         }
     }
 
@@ -165,18 +171,23 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
 
     private ApplyFailure missingApproval() {
         if (options.yes()) {
-            return ApplyFailure.refused(Reason.IRREVERSIBLE_STEPS_NEED_ID, """
+            return ApplyFailure.refused(
+                    Reason.IRREVERSIBLE_STEPS_NEED_ID, """
                     `--yes` cannot approve a plan with irreversible steps
 
                     %s
 
-                    Review the plan with `stretchc show`, then pass `--approve %s`.""", listIrreversibleSteps(), shortId());
+                    Review the plan with %s, then pass `--approve %s`.""", listIrreversibleSteps(), showCommand(), shortId());
         }
         return ApplyFailure.refused(
-                Reason.CONSENT_MISSING, """
+                Reason.CONSENT_MISSING,
+                """
                     the plan is not approved
 
-                    Review it with `stretchc show`, then pass `--approve %s`%s.""", shortId(), plan.irreversible().isEmpty() ? " or `--yes`" : "");
+                    Review it with %s, then pass `--approve %s`%s.""",
+                showCommand(),
+                shortId(),
+                plan.irreversible().isEmpty() ? " or `--yes`" : "");
     }
 
     private void printSummary() {
@@ -231,5 +242,10 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
 
     private String shortId() {
         return Plan.shortId(planId);
+    }
+
+    /** Returns the command in backticks. The file name is not shortened, so that the command can be pasted. */
+    private String showCommand() {
+        return "`stretchc show " + DisplayedArgument.quote(options.file()) + "`";
     }
 }

@@ -106,8 +106,8 @@ final class ConsumerLosses {
         }
         return Optional.of(PlanWarning.of(WarningKind.CONSUMERS_UNLISTED, """
                 The consumers of %s cannot be listed. A consumer that has no surviving replica restarts from its
-                deliver policy, so it may redeliver or skip messages. To recover its position, see `stretchc.json` in
-                a backup of the stream.""", streams));
+                deliver policy, so it may redeliver or skip messages. If you made a backup with `stretchc backup`, its
+                file `stretchc.json` has the earlier position.""", streams));
     }
 
     /** Finds the healthy single-replica consumers that are at risk because a running server leaves their stream. */

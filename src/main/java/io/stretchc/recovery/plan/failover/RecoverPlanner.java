@@ -388,9 +388,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
             findings.addWarning(
                     WarningKind.STREAMS_UNLISTED,
-                    "This plan may miss streams that are not in the topology and had all their replicas on the lost"
-                            + " servers: they can only be listed once the meta group has a leader. If `apply` then finds one,"
-                            + " it stops before removing any peer, and you must create a new plan.");
+                    "Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader"
+                            + " is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan.");
         }
         for (String unusableBackup : context.input().unusableBackupReasons()) {
             findings.warn(
