@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Words the refusal of a plan that has not begun and no longer fits the cluster. An unreachable server explains many
+ * Builds the error for a plan that has not begun and does not match the cluster. An unreachable server explains many
  * differences at once, so it is reported instead of them.
  *
  * @param commandArguments what suggested commands end with: the topology file and the connection options
