@@ -1,11 +1,11 @@
 #!/bin/sh
 # Fail over from site us (permanently lost)
-# plan sha256:ab13b31bcd7c6b4b594277955831f074f9b0bb644737b0e5846dbf63b7c37655
+# plan sha256:e7c7b30356b58a6d6e585fa0d146aa96845c0b3c2c8a0c29a256d5351d473027
 # Warning: Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable.
 # Warning: Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan.
 SYSTEM=--context=admin
 CLUSTER=STRETCH
-[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-ab13b31bcd7c.progress
+[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-e7c7b30356b5.progress
 set -u
 
 fail() { printf 'Error: %s\n' "$1" >&2; exit 5; }

@@ -1,6 +1,6 @@
 # A plan of stretchc. Its id covers every line below: do not edit it, plan again.
 format: 2
-id: "sha256:ab13b31bcd7c6b4b594277955831f074f9b0bb644737b0e5846dbf63b7c37655"
+id: "sha256:e7c7b30356b58a6d6e585fa0d146aa96845c0b3c2c8a0c29a256d5351d473027"
 scenario:
   kind: recover
   site: us
@@ -30,7 +30,7 @@ losses:
       - emea_1
     messages: 5
     last_sequence: 5
-    why: "Messages acknowledged after sequence 5 may be lost. 1/3 replicas left: `emea_1`, with 5 messages."
+    why: "Messages acknowledged after sequence 5 may be lost. Only 1 of 3 replicas survived, on `emea_1`. The stream keeps 5 messages."
   -
     account: APP
     stream: em2
@@ -215,6 +215,7 @@ steps:
         - "nats stream edit -f --tag=dc:2 --context=APP foo"
       expect: "if the request times out, repeat the command"
     reason: "The stream has no quorum (1/3 replicas). Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently."
+    previous_value: "ha:1"
   -
     id: move-APP-em2
     action:
@@ -247,6 +248,7 @@ steps:
         - "nats stream edit -f --tag=dc:2 --metadata=stretchc.former_tags=ha:2 --metadata=stretchc.given_tags=dc:2 --context=APP em2"
       expect: "if the request times out, repeat the command"
     reason: "The stream accepts writes, but its placement has too few servers for all replicas. Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently."
+    previous_value: "ha:2"
   -
     id: await-APP-foo
     action:

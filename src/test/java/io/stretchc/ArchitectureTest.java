@@ -90,6 +90,7 @@ class ArchitectureTest {
             "lab.ledger",
             "backups.manifest",
             "recovery.steps",
+            "recovery.manual",
             "recovery.plan",
             "recovery.journal",
             "recovery.simulate",

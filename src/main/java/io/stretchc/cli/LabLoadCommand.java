@@ -7,7 +7,6 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.ledger.LoadCounts;
 import io.stretchc.lab.ledger.StreamKind;
-import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.lab.load.LedgerFile;
 import io.stretchc.lab.load.Load;
 import io.stretchc.lab.load.LoadProgress;
@@ -18,6 +17,7 @@ import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextTable;
 import java.io.IOException;
@@ -198,7 +198,7 @@ final class LabLoadCommand extends AbstractCommand {
             var counts = Stream.of(
                     counted.attempts(), counted.acks(), counted.timeouts(), counted.refusals(), counted.consumed());
             table.addRow(Stream.concat(
-                            Stream.of(Messages.sanitize(StreamLabel.of(account, stream))), counts.map(String::valueOf))
+                            Stream.of(Messages.sanitize(StreamPath.of(account, stream))), counts.map(String::valueOf))
                     .toArray(String[]::new));
         });
         LoadCounts total = streams.values().stream().reduce(new LoadCounts(), LoadCounts::plus);

@@ -15,7 +15,18 @@ enum OptionSection {
 
     /** The options that few users need, by top-level command. They also apply to its subcommands. */
     static final Map<String, Set<String>> ADVANCED_OPTIONS = Map.of(
-            "plan", Set.of("--technique", "--target", "--snapshot"),
+            "plan",
+                    Set.of(
+                            "--technique",
+                            "--target",
+                            "--restart",
+                            "--direct",
+                            "--rebuild",
+                            "--same-names",
+                            "--rejoin",
+                            "--keep-stores",
+                            "--remove-stale-peers",
+                            "--snapshot"),
             "apply",
                     Set.of(
                             "--copies",

@@ -63,6 +63,10 @@ final class PlanCommand extends AbstractCommand {
             + " of server configurations. Avoids needless restarts, and lets `lifecycle` stop removed servers.";
     static final String BACKUPS_HELP =
             "Backup directory. A stream with no surviving replica is restored from its newest complete backup.";
+    static final String RESTART_HELP =
+            "Force a rolling restart of all servers, or those of --target, even if nothing changed.";
+    static final String DIRECT_HELP = "set a feature flag instead of going through an intermediate version. Remove the"
+            + " flag afterwards with `stretchc plan --restart`.";
     static final String TECHNIQUE_HELP = "How to restore the meta quorum: arbiter, new-servers, stand-ins or rescue"
             + " (default: the best one for the server version).";
 
@@ -118,6 +122,15 @@ final class PlanCommand extends AbstractCommand {
             description = TECHNIQUE_HELP)
     private @Nullable Technique technique;
 
+    @Option(names = "--restart", description = RESTART_HELP)
+    private boolean restart;
+
+    @Option(names = "--direct", description = "With --upgrade-to: " + DIRECT_HELP)
+    private boolean direct;
+
+    @Mixin
+    private final PlanOverrides overrides = new PlanOverrides();
+
     @Mixin
     private final PlanOptions options = new PlanOptions();
 
@@ -135,18 +148,22 @@ final class PlanCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) throws CredentialsException {
         mergeFormerOptions();
-        checkUsage();
+        List<PlanCreator.Goal> overridingGoals = overrides.goals(console, oldTopology);
+        checkUsage(overridingGoals.size());
         String topologyArgument = arguments.isEmpty() ? null : arguments.get(0);
         PlanCreator making =
                 options.planMaking(console, options.connectionOptions.chooseTopologyFile(console, topologyArgument));
+        if (!overridingGoals.isEmpty()) {
+            return making.createPlan(overridingGoals.get(0));
+        }
         if (!toDrain.isEmpty()) {
             return making.createPlan(PlanCreator.drainGoal(toDrain));
         }
         if (upgradeVersion != null) {
-            return making.createPlan(making.upgradeGoal(upgradeVersion, /* direct= */ false));
+            return making.createPlan(making.upgradeGoal(upgradeVersion, direct));
         }
-        var change = new ConfigChangeGoal(console, oldTopology, targets, /* restarts= */ false);
-        if (!targets.isEmpty()) {
+        var change = new ConfigChangeGoal(console, oldTopology, targets, restart);
+        if (restart || !targets.isEmpty()) {
             return making.createPlan(change);
         }
         return making.createRecommendedPlan(
@@ -164,17 +181,26 @@ final class PlanCommand extends AbstractCommand {
         }
     }
 
-    private void checkUsage() {
+    private void checkUsage(int overridingGoals) {
         if (arguments.size() > 1) {
             String first = arguments.get(0);
             throw new UsageException("Expected one topology file, but got " + Messages.quoteAll(arguments) + "."
                     + NameSuggester.didYouMean(first, spec.subcommands().keySet()));
         }
-        long listsGiven = Stream.of(lost, unavailable, toDrain, targets)
-                .filter(values -> !values.isEmpty())
+        if (direct && upgradeVersion == null) {
+            throw new UsageException("--direct needs --upgrade-to.");
+        }
+        long goals = Stream.of(
+                        !lost.isEmpty(),
+                        !unavailable.isEmpty(),
+                        !toDrain.isEmpty(),
+                        upgradeVersion != null,
+                        restart || !targets.isEmpty())
+                .filter(isGiven -> isGiven)
                 .count();
-        if (listsGiven > 1 || (listsGiven == 1 && upgradeVersion != null)) {
-            throw new UsageException("Use only one of --lost, --unavailable, --drain, --upgrade-to and --target.");
+        if (goals + overridingGoals > 1) {
+            throw new UsageException("Use only one of --lost, --unavailable, --drain, --upgrade-to, --rebuild,"
+                    + " --rejoin, --remove-stale-peers, and --target or --restart.");
         }
     }
 }

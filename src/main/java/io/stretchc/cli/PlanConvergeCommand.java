@@ -34,9 +34,7 @@ final class PlanConvergeCommand extends AbstractCommand {
     @Mixin
     private final PlanOptions options = new PlanOptions();
 
-    @Option(
-            names = "--restart",
-            description = "Force a rolling restart of all servers, or those of --target, even if nothing changed.")
+    @Option(names = "--restart", description = PlanCommand.RESTART_HELP)
     private boolean restart;
 
     @Mixin

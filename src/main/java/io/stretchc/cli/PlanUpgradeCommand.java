@@ -24,10 +24,7 @@ final class PlanUpgradeCommand extends AbstractCommand {
     @Mixin
     private final PlanOptions options = new PlanOptions();
 
-    @Option(
-            names = "--direct",
-            description = "If an intermediate version is needed, set a feature flag instead. Remove the flag"
-                    + " afterwards with `stretchc plan converge --restart`.")
+    @Option(names = "--direct", description = "Upgrade directly: " + PlanCommand.DIRECT_HELP)
     private boolean direct;
 
     @Option(

@@ -5,25 +5,20 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
-import io.stretchc.recovery.steps.ReloadInstructions;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
-import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * Tells the operator to perform each action by hand. {@code apply} then waits until it observes the result.
  *
- * @param instructions renders the manual instructions of a step, with details that the plan does not know, such as the
- *     directory of the configurations
  * @param confirmation shows a prompt, and returns whether the operator confirmed it
  */
-public record ManualDriver(Plan plan, Function<Step, String> instructions, Predicate<String> confirmation)
+public record ManualDriver(Plan plan, ManualInstructions instructions, Predicate<String> confirmation)
         implements Driver {
     private static final String PROMPT_PREFIX = "MANUAL STEP: ";
     private static final String NO_INSTRUCTIONS = "follow the instructions for this step in the plan";
@@ -36,7 +31,9 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
     @Override
     public Outcome start(StartServer action) {
         String storeNote = action.blank() ? "Its store must be empty" : "Keep its store";
-        return manualStep(asSentence(instructionsFor(action::equals)) + " " + storeNote);
+        return manualStep(
+                asSentence(instructions.describeStart(action).orElseGet(() -> instructionsFor(action::equals))) + " "
+                        + storeNote);
     }
 
     @Override
@@ -58,7 +55,7 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
 
     @Override
     public Outcome retag(RetagServer action) {
-        return manualStep(instructionsFor(action::equals));
+        return manualStep(instructions.describeRetag(action).orElseGet(() -> instructionsFor(action::equals)));
     }
 
     /**
@@ -67,20 +64,21 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
      */
     @Override
     public Outcome configure(ConfigureServer action, boolean isReachable) {
-        Optional<String> found = findInstructions(action::equals);
-        if (found.isPresent() && action.isReloadedByRequest(plan.version())) {
-            String deployOnly = ReloadInstructions.withoutRequest(found.get());
-            if (confirmation.test(
-                    PROMPT_PREFIX + asSentence(deployOnly) + "\nThen type `done` to reload the server: ")) {
-                return new Outcome.Acted("The operator confirmed that the new file is deployed.");
-            }
+        Optional<String> deployment =
+                action.isReloadedByRequest(plan.version()) ? instructions.describeDeployment(action) : Optional.empty();
+        if (deployment.isPresent()
+                && confirmation.test(
+                        PROMPT_PREFIX + asSentence(deployment.get()) + "\nThen type `done` to reload the server: ")) {
+            return new Outcome.Acted("The operator confirmed that the new file is deployed.");
         }
-        return manualStep(found.orElse(NO_INSTRUCTIONS));
+        return manualStep(instructions.describeConfigure(action).orElseGet(() -> instructionsFor(action::equals)));
     }
 
     @Override
     public Outcome reload(ServerName server) {
-        return manualStep(instructionsFor(action -> server.equals(action.retaggedServer())));
+        return manualStep(instructions
+                .describeReload(server)
+                .orElseGet(() -> instructionsFor(action -> server.equals(action.retaggedServer()))));
     }
 
     @Override
@@ -105,6 +103,6 @@ public record ManualDriver(Plan plan, Function<Step, String> instructions, Predi
         return plan.steps().stream()
                 .filter(step -> matcher.test(step.action()))
                 .findFirst()
-                .map(instructions);
+                .map(step -> step.byHand().instructions());
     }
 }

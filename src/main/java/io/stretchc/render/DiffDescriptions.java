@@ -3,7 +3,6 @@ package io.stretchc.render;
 import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.LifecycleChange;
 import io.stretchc.change.diff.PermissionChange;
-import io.stretchc.change.diff.PermissionComparison;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
@@ -185,9 +184,7 @@ final class DiffDescriptions {
 
     /** Describes the changed settings of accounts, without those that {@link #permissionCells} shows with values. */
     static List<String> describeAccountSettings(TopologyDiff.Accounts accounts) {
-        return accounts.settings().stream()
-                .map(ClassifiedChange::change)
-                .filter(change -> accounts.permissions().isEmpty() || !PermissionComparison.covers(change))
+        return accounts.settingsBesidesPermissions().stream()
                 .map(SettingChange::describe)
                 .toList();
     }
@@ -204,25 +201,11 @@ final class DiffDescriptions {
                 rows.add(List.of(
                         user + Messages.quote(change.account()) + cluster,
                         Messages.quote(change.rule()),
-                        listPermission(change.before(), change.after()),
-                        listPermission(change.after(), change.before())));
+                        change.before().isEmpty() ? NOT_SET : change.describeBefore(Messages::quoteAll),
+                        change.after().isEmpty() ? NOT_SET : change.describeAfter(Messages::quoteAll)));
             }
         }
         return rows;
-    }
-
-    /** Of a long list, only the values that the other side lacks are shown, so that they cannot be cut off. */
-    private static String listPermission(List<String> values, List<String> otherValues) {
-        if (values.isEmpty()) {
-            return NOT_SET;
-        }
-        List<String> differing =
-                values.stream().filter(value -> !otherValues.contains(value)).toList();
-        int unchanged = values.size() - differing.size();
-        if (values.size() <= MAX_LISTED || unchanged == 0) {
-            return Messages.quoteAll(values);
-        }
-        return (differing.isEmpty() ? "" : Messages.quoteAll(differing) + ", plus ") + unchanged + " unchanged";
     }
 
     /** Returns the old and the new value of each changed key of {@code lifecycle}, as the lines of a diff. */

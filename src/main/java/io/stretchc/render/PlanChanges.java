@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a plan adds, changes and deletes. It is derived from the actions of the steps and never from their texts, so
@@ -23,10 +24,11 @@ import java.util.stream.Collectors;
 record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValues) {
 
     static PlanChanges of(Plan plan) {
-        List<PlanChange> ofSteps = plan.steps().stream()
-                .flatMap(step -> step.action().accept(new PlanStepChanges(plan, step)).stream())
-                .toList();
-        List<PlanChange> merged = Grouping.byKey(ofSteps, change -> List.of(change.kind(), change.subject())).stream()
+        Stream<PlanChange> ofSteps =
+                plan.steps().stream().flatMap(step -> step.action().accept(new PlanStepChanges(plan, step)).stream());
+        List<PlanChange> changes =
+                Stream.concat(findAccountChanges(plan), ofSteps).toList();
+        List<PlanChange> merged = Grouping.byKey(changes, change -> List.of(change.kind(), change.subject())).stream()
                 .map(PlanChanges::merge)
                 .sorted(Comparator.comparing(PlanChange::kind))
                 .toList();
@@ -67,6 +69,13 @@ record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValues) {
         return new PlanChange(changes.get(0).kind(), changes.get(0).subject(), List.copyOf(details));
     }
 
+    private static Stream<PlanChange> findAccountChanges(Plan plan) {
+        return plan.scenario().configurationChanges().stream()
+                .filter(change -> change.servers().isEmpty())
+                .map(change -> new PlanChange(
+                        Kind.CHANGE, Scenario.Converge.ACCOUNTS, List.of(PlanStepChanges.describe(change))));
+    }
+
     private static List<String> findSettingsWithoutValues(Plan plan) {
         if (!(plan.scenario() instanceof Scenario.Converge converge)) {
             return List.of();
@@ -75,6 +84,9 @@ record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValues) {
                 .flatMap(configuration -> configuration.changes().stream())
                 .map(ReportedChange::setting)
                 .collect(Collectors.toCollection(TreeSet::new));
+        converge.configurationChanges()
+                .forEach(change ->
+                        recorded.add(change.servers().isEmpty() ? Scenario.Converge.ACCOUNTS : change.setting()));
         return converge.settings().stream()
                 .filter(setting -> !recorded.contains(setting))
                 .toList();

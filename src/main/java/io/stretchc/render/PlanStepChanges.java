@@ -4,6 +4,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
@@ -40,6 +41,7 @@ import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.render.PlanChange.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Returns the changes that one step makes. A step that only checks or waits makes none. */
@@ -92,7 +94,9 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     @Override
     public List<PlanChange> retagServer(RetagServer action) {
         return change(
-                Kind.CHANGE, subject(Role.SERVER, action.server()), "set tags to " + join(action.tags()) + " (reload)");
+                Kind.CHANGE,
+                subject(Role.SERVER, action.server()),
+                "set tags to " + NameLists.joinOrNone(action.tags()) + " (reload)");
     }
 
     @Override
@@ -101,6 +105,9 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         plan.scenario().observed().stream()
                 .filter(configuration -> configuration.server().equals(action.server()))
                 .flatMap(configuration -> configuration.changes().stream())
+                .forEach(change -> details.add(describe(change)));
+        plan.scenario().configurationChanges().stream()
+                .filter(change -> change.servers().contains(action.server()))
                 .forEach(change -> details.add(describe(change)));
         if (details.isEmpty()) {
             details.add("deploy the new configuration");
@@ -154,16 +161,16 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     @Override
     public List<PlanChange> moveStream(MoveStream action) {
-        String detail = PlanOldValues.find(step, PlanOldValues.PLACEMENT)
-                .map(old -> transition(PlanOldValues.PLACEMENT, old, join(action.tags())))
-                .orElse("set placement to " + join(action.tags()));
+        String detail = Optional.ofNullable(step.previousValue())
+                .map(old -> transition("placement", old, NameLists.joinOrNone(action.tags())))
+                .orElse("set placement to " + NameLists.joinOrNone(action.tags()));
         return change(Kind.CHANGE, subject(action.stream()), detail);
     }
 
     @Override
     public List<PlanChange> scaleStream(ScaleStream action) {
-        String detail = PlanOldValues.find(step, PlanOldValues.REPLICAS)
-                .map(old -> transition(PlanOldValues.REPLICAS, old, action.replicas()))
+        String detail = Optional.ofNullable(step.previousValue())
+                .map(old -> transition("replicas", old, action.replicas()))
                 .orElse("scale to " + Messages.formatCount(action.replicas(), "replica"));
         return change(Kind.CHANGE, subject(action.stream()), detail);
     }
@@ -173,7 +180,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return change(
                 Kind.ADD,
                 subject(action.stream()),
-                "replicas: " + action.replicas() + ", placement: " + join(action.tags()));
+                "replicas: " + action.replicas() + ", placement: " + NameLists.joinOrNone(action.tags()));
     }
 
     /** Plans of earlier versions record only the names of the settings. */
@@ -184,7 +191,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
                 .map(PlanStepChanges::describe)
                 .toList();
         return details.isEmpty()
-                ? change(Kind.CHANGE, subject(action.stream()), "update " + join(action.settings()))
+                ? change(Kind.CHANGE, subject(action.stream()), "update " + NameLists.joinOrNone(action.settings()))
                 : List.of(new PlanChange(Kind.CHANGE, subject(action.stream()), details));
     }
 
@@ -195,7 +202,10 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     @Override
     public List<PlanChange> recreateStream(RecreateStream action) {
-        return change(Kind.REPLACE, subject(action.stream()), "recreate EMPTY, placement: " + join(action.tags()));
+        return change(
+                Kind.REPLACE,
+                subject(action.stream()),
+                "recreate EMPTY, placement: " + NameLists.joinOrNone(action.tags()));
     }
 
     @Override
@@ -203,7 +213,8 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return change(
                 Kind.REPLACE,
                 subject(action.stream()),
-                "restore from backup " + action.backup().path() + ", placement: " + join(action.tags()));
+                "restore from backup " + action.backup().path() + ", placement: "
+                        + NameLists.joinOrNone(action.tags()));
     }
 
     @Override
@@ -240,17 +251,25 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     }
 
     private static String describe(SettingChange change) {
-        String before = Messages.sanitize(change.formatValue(change.before()));
-        String after = Messages.sanitize(change.formatValue(change.after()));
+        return describe(ConfigurationChange.of(List.of(), change));
+    }
+
+    static String describe(ConfigurationChange change) {
+        String setting = change.setting();
+        String before = change.before();
+        String after = change.after();
+        if (before.isEmpty() && after.isEmpty()) {
+            return setting + ": " + change.how().word();
+        }
         // The values of a changed list are only the items that it loses and gains.
         boolean mayBeList = change.how() == SettingChange.How.CHANGED;
         if (mayBeList && before.isEmpty()) {
-            return change.name() + (after.isEmpty() ? ": reorder" : ": add " + after);
+            return setting + ": add " + after;
         }
         if (mayBeList && after.isEmpty()) {
-            return change.name() + ": remove " + before;
+            return setting + ": remove " + before;
         }
-        return transition(change.name(), orNotSet(before), orNotSet(after));
+        return transition(setting, orNotSet(before), orNotSet(after));
     }
 
     private static String transition(String setting, Object before, Object after) {
@@ -259,10 +278,6 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     private static String orNotSet(String value) {
         return value.isEmpty() ? NOT_SET : value;
-    }
-
-    static String join(List<String> values) {
-        return values.isEmpty() ? "(none)" : String.join(", ", values);
     }
 
     private static List<PlanChange> moveLeader(String leader, List<ServerName> candidates) {

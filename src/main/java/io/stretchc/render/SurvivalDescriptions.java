@@ -7,6 +7,7 @@ import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalAnalysis;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -193,8 +194,9 @@ final class SurvivalDescriptions {
     static String nameOf(RaftGroup group) {
         return switch (group.kind()) {
             case META -> "meta group";
-            case STREAM -> group.account() + "/" + group.name();
-            case CONSUMER -> "consumer " + group.consumerName() + " of " + group.account() + "/" + group.streamName();
+            case STREAM -> StreamPath.of(group.account(), group.name());
+            case CONSUMER ->
+                "consumer " + group.consumerName() + " of " + StreamPath.of(group.account(), group.streamName());
         };
     }
 

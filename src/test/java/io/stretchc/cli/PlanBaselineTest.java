@@ -62,6 +62,19 @@ class PlanBaselineTest {
     }
 
     @Test
+    void theSummaryHasTheValuesOfPermissionsAndOfSettingsThatServersDoNotReport() throws IOException {
+        Files.writeString(Path.of(after), AFTER.replace("defaults:\n", "defaults:\n  extra: { logtime: false }\n"));
+        String file = work.resolve("plan.yaml").toString();
+
+        Invocation plan = plan(running("before"), "--from", before, "-o", file);
+
+        assertThat(plan.exit()).as(plan.toString()).isZero();
+        assertThat(Invocation.of("show", file).out())
+                .contains("publish.deny of user app of APP: (not set) -> secret", "logtime: (not set) -> false")
+                .doesNotContain("$2a$");
+    }
+
+    @Test
     void serversThatRunTheTargetAlreadyAreLeftAlone() throws IOException {
         Invocation plan = plan(running("after"), "--from", before, "--detailed-exitcode");
 

@@ -111,6 +111,8 @@ final class Script {
             case "exists" -> assertThat(pathArgument(words)).exists();
             case "absent" -> assertThat(pathArgument(words)).doesNotExist();
             case "cmp" -> assertOutput(Files.readString(pathArgument(words)), words.get(2));
+            case "equal" ->
+                assertThat(pathArgument(words)).hasSameTextualContentAs(Path.of(expandVariables(words.get(2))));
             case "files" ->
                 assertOutput(String.join("", snapshotTree(pathArgument(words)).keySet()), words.get(2));
             case "save" -> saved.putAll(snapshotTree(pathArgument(words)));

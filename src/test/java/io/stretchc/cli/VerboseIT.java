@@ -8,6 +8,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CommandDriver;
 import io.stretchc.driver.ManualDriver;
+import io.stretchc.driver.ManualInstructions;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.Threads;
@@ -135,7 +136,8 @@ class VerboseIT {
             ResolvedTopology topology =
                     Topologies.resolve(Topologies.STRETCH + "lifecycle: { kind: command, stop: [/bin/sh, -c, \"echo "
                             + SECRET + "; exit 3\", \"{server}\"] }\n");
-            var manualDriver = new ManualDriver(LostSite.recover("2.10.27"), step -> "", prompt -> false);
+            var manualDriver =
+                    new ManualDriver(LostSite.recover("2.10.27"), ManualInstructions.AS_PLANNED, prompt -> false);
             var driver = new CommandDriver(
                     topology.source().lifecycle(),
                     topology.backbone(),

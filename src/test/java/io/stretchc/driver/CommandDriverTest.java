@@ -407,8 +407,7 @@ class CommandDriverTest {
                 home.resolve("out"),
                 RUN,
                 "/bin",
-                new ManualDriver(
-                        LostSite.recover("2.10.27"), step -> step.byHand().instructions(), question -> false),
+                new ManualDriver(LostSite.recover("2.10.27"), ManualInstructions.AS_PLANNED, question -> false),
                 (action, server) -> storeConfirmedEmpty);
     }
 }

@@ -18,6 +18,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +27,7 @@ class ManualDriverTest {
     /** On 2.10.27, this plan starts arbiters and stops them at the end. */
     private static final Plan PLAN = LostSite.recover("2.10.27");
 
-    private final ManualDriver driver =
-            new ManualDriver(PLAN, step -> step.byHand().instructions(), question -> false);
+    private final ManualDriver driver = new ManualDriver(PLAN, ManualInstructions.AS_PLANNED, question -> false);
 
     @Test
     void aManualStepShowsTheInstructionsOfThePlan() {
@@ -47,7 +47,13 @@ class ManualDriverTest {
         var kept = new StartServer(blank.server(), blank.role(), blank.site(), /* blank= */ false);
 
         assertThat(blank.blank()).isTrue();
-        var fixedText = new ManualDriver(PLAN, step -> "INSTRUCTIONS", question -> false);
+        var instructions = new ManualInstructions() {
+            @Override
+            public Optional<String> describeStart(StartServer action) {
+                return action.equals(blank) ? Optional.of("INSTRUCTIONS") : Optional.empty();
+            }
+        };
+        var fixedText = new ManualDriver(PLAN, instructions, question -> false);
         golden("manual-starts.txt")
                 .assertMatches("blank: " + instructionsOf(fixedText.start(blank)) + "\nkept: "
                         + instructionsOf(fixedText.start(kept)) + "\n");
@@ -73,7 +79,7 @@ class ManualDriverTest {
     void aReloadIsPartOfTheStepThatChangesTheTags() {
         Plan fallback = UnreachableServerFixtures.fallback("2.9.10");
         Step retag = step(fallback, RetagServer.class);
-        var manualDriver = new ManualDriver(fallback, step -> step.byHand().instructions(), question -> false);
+        var manualDriver = new ManualDriver(fallback, ManualInstructions.AS_PLANNED, question -> false);
 
         assertThat(instructionsOf(manualDriver.reload(((RetagServer) retag.action()).server())))
                 .isEqualTo(instructionsOf(manualDriver.retag((RetagServer) retag.action())))
@@ -89,19 +95,28 @@ class ManualDriverTest {
                 .findFirst()
                 .orElseThrow();
         var prompts = new ArrayList<String>();
+        var instructions = new ManualInstructions() {
+            @Override
+            public Optional<String> describeConfigure(ConfigureServer action) {
+                return Optional.of("DEPLOY AND RELOAD");
+            }
 
-        assertThat(new ManualDriver(converge, step -> step.byHand().instructions(), prompts::add)
-                        .configure(configure, REACHABLE))
+            @Override
+            public Optional<String> describeDeployment(ConfigureServer action) {
+                return Optional.of("DEPLOY");
+            }
+        };
+
+        assertThat(new ManualDriver(converge, instructions, prompts::add).configure(configure, REACHABLE))
                 .isInstanceOf(Outcome.Acted.class);
         assertThat(prompts)
                 .singleElement()
                 .asString()
-                .contains("nats-server -t -c", "`done`")
-                .doesNotContain("nats request");
+                .contains("DEPLOY", "`done`")
+                .doesNotContain("RELOAD");
         assertThat(instructionsOf(
-                        new ManualDriver(converge, step -> step.byHand().instructions(), question -> false)
-                                .configure(configure, REACHABLE)))
-                .contains("nats request");
+                        new ManualDriver(converge, instructions, question -> false).configure(configure, REACHABLE)))
+                .contains("DEPLOY AND RELOAD");
     }
 
     private static GoldenFile golden(String name) {

@@ -13,6 +13,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.StreamId;
@@ -71,7 +72,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
         List<String> unsaved = result.results().stream()
                 .filter(line -> line.outcome() instanceof Outcome.Failed)
                 .filter(line -> withLeader.contains(new StreamId(line.account(), line.stream())))
-                .map(line -> line.account() + "/" + line.stream())
+                .map(line -> StreamPath.of(line.account(), line.stream()))
                 .toList();
         if (!unsaved.isEmpty()) {
             throw ApplyFailure.refused(Reason.BACKUP_INCOMPLETE, """

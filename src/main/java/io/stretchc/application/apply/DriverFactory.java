@@ -123,10 +123,10 @@ record DriverFactory(
 
     private Driver chooseDriver(EmptyStores emptyStores) throws ApplyFailure {
         var renderer =
-                new ManualStepRenderer(console, options, topology.topology().backbone());
+                new ManualStepRenderer(console, options, topology.topology().backbone(), plan.version());
         var manualDriver = new ManualDriver(
                 plan,
-                renderer::render,
+                renderer,
                 question -> console.isInteractive() && console.ask(question).equals("done"));
         String runName = PlanFile.runName(console.clock().now(), planId);
         Path copiesDirectory = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())

@@ -3,40 +3,89 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.Console;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.ManualInstructions;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.nats.ContextStore;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.HostInstructions;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Completes the instructions of a manual step with what only {@code apply} knows. A plan is portable, so its text has
- * two placeholders: {@code OUT/} for the directory of the compiled files, and a {@code --context} option for the
- * credentials of the {@code nats} CLI.
+ * Words the instructions of a manual step with what only {@code apply} knows: the directory of the compiled files, and
+ * the credentials for the {@code nats} CLI.
  */
-record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cluster) {
-    /**
-     * The plan's explanation of {@code OUT/}, which is dropped together with the placeholder. A plan file stores
-     * instructions only as text, so it has to be cut out. Saved plans contain this wording: when it changes, the former
-     * one must still be recognised.
-     */
-    private static final Pattern OUT_EXPLANATION =
-            Pattern.compile(", where OUT is the output directory of `stretchc compile`( or `stretchc arbiter`)?,?");
+record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cluster, ServerVersion version)
+        implements ManualInstructions {
+    @Override
+    public Optional<String> describeStart(StartServer action) {
+        return findModel(action)
+                .map(model -> addHelmAdvice(action, hostInstructions().start(model, action)));
+    }
 
-    private static final Pattern CONTEXT_OPTION = Pattern.compile(" --context='?([^' `]+)'?");
+    @Override
+    public Optional<String> describeRetag(RetagServer action) {
+        String instructions = findModel(action)
+                .map(model -> hostInstructions().retag(model, action))
+                .orElseGet(() -> hostInstructions().retagOnHost(action));
+        return Optional.of(addHelmAdvice(action, instructions + describePasswordVariable()));
+    }
 
-    String render(Step step) {
+    @Override
+    public Optional<String> describeConfigure(ConfigureServer action) {
+        String note = action.restart() ? "" : describePasswordVariable();
+        return findModel(action)
+                .map(model -> addHelmAdvice(action, hostInstructions().configure(model, action) + note));
+    }
+
+    @Override
+    public Optional<String> describeDeployment(ConfigureServer action) {
+        return findModel(action)
+                .map(model -> addHelmAdvice(action, hostInstructions().deploy(model, action)));
+    }
+
+    @Override
+    public Optional<String> describeReload(ServerName server) {
+        return Optional.of(
+                "reload server " + server + ": " + hostInstructions().reload(server) + describePasswordVariable());
+    }
+
+    /** A stand-in has the name of its original, which comes first and is meant unless the action has a role. */
+    private Optional<ServerModel> findModel(Action.OnServer action) {
+        return cluster.all()
+                .filter(model -> model.name().equals(action.server()))
+                .filter(model -> action.role() == null || model.role() == action.role())
+                .findFirst();
+    }
+
+    private HostInstructions hostInstructions() {
+        var workstation = new HostInstructions.Workstation(
+                options.out(), chooseCredentials().arguments());
+        return HostInstructions.forApply(cluster, version, workstation);
+    }
+
+    private String describePasswordVariable() {
+        return chooseCredentials()
+                .passwordVariable()
+                .filter(name -> hostInstructions().reloadsByRequest())
+                .map(name -> ". The command reads the password from the environment variable " + Messages.quote(name))
+                .orElse("");
+    }
+
+    private String addHelmAdvice(Action action, String instructions) {
         Path helmValues = Path.of(options.out(), cluster.directory(), "helm");
-        String instructions = fillPlaceholders(step.byHand().instructions());
-        if (installsCompiledFileUnchanged(step.action()) && Files.isDirectory(helmValues)) {
+        if (installsCompiledFileUnchanged(action) && Files.isDirectory(helmValues)) {
             return "on Kubernetes, run `helm upgrade` with the values in " + Messages.quote(helmValues)
                     + ". Otherwise: " + instructions;
         }
@@ -54,26 +103,11 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
                         server.name().equals(action.server()) && Tag.areEquivalent(tags.get(), server.tags()));
     }
 
-    private String fillPlaceholders(String text) {
-        String withDirectory = OUT_EXPLANATION.matcher(text).replaceFirst("").replace("OUT/", options.out() + "/");
-        Matcher contextOption = CONTEXT_OPTION.matcher(withDirectory);
-        if (!contextOption.find()) {
-            return withDirectory;
-        }
-        CliCredentials credentials = chooseCredentials(contextOption.group(1));
-        return contextOption.replaceAll(Matcher.quoteReplacement(credentials.arguments()))
-                + credentials
-                        .passwordVariable()
-                        .map(name -> ". The command reads the password from the environment variable "
-                                + Messages.quote(name))
-                        .orElse("");
-    }
-
     /** The arguments that authenticate a {@code nats} command, and the environment variable that they rely on. */
     private record CliCredentials(String arguments, Optional<String> passwordVariable) {}
 
     /** Prefers the credentials of {@code apply} itself, then an installed context, then the compiled context file. */
-    private CliCredentials chooseCredentials(String contextName) {
+    private CliCredentials chooseCredentials() {
         if (options.connection().hasIdentity()) {
             return new CliCredentials(options.connection().toNatsCliArguments(), Optional.empty());
         }
@@ -81,12 +115,13 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
                 .anyMatch(console.environment()::containsKey)) {
             return new CliCredentials("", Optional.empty());
         }
+        String contextName = HostInstructions.systemContext(cluster);
         Path compiled = Path.of(options.out(), cluster.directory(), "contexts", contextName + ".json");
         if (isContextInstalled(contextName) || !Files.exists(compiled)) {
-            return new CliCredentials(" --context=" + DisplayedArgument.quote(contextName), Optional.empty());
+            return new CliCredentials("--context=" + DisplayedArgument.quote(contextName), Optional.empty());
         }
         return new CliCredentials(
-                " --context=" + DisplayedArgument.quote(compiled.toString()), findPasswordVariable(contextName));
+                "--context=" + DisplayedArgument.quote(compiled.toString()), findPasswordVariable(contextName));
     }
 
     private boolean isContextInstalled(String name) {

@@ -63,7 +63,7 @@ record ReplanCommand(ApplyOptions options, Plan plan, Path topology, Progress pr
         if (scenario instanceof Scenario.Converge change
                 && !change.restart().isEmpty()
                 && change.settings().isEmpty()) {
-            return " If you used `--from` or `converge --restart`, add it again.";
+            return " If you used `--from` or `--restart`, add it again.";
         }
         return scenario.changesTopology() || !scenario.former().isEmpty() ? " If you used `--from`, add it again." : "";
     }

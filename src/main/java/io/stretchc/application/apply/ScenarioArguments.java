@@ -1,8 +1,10 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Scenario;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The arguments of {@code stretchc plan} that request a scenario again. They name its subcommand only if plain
@@ -26,13 +28,16 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
 
     @Override
     public List<String> restore(Scenario.Restore scenario) {
-        return plainUnlessItHasOptions(scenario);
+        return scenario.sameNames()
+                ? List.of("--same-names", "--rebuild", scenario.site().text())
+                : List.of();
     }
 
     /** Plain {@code plan} prefers to bring removed servers back under new names. */
     @Override
     public List<String> readmit(Scenario.Readmit scenario) {
-        return scenario.words();
+        String servers = scenario.servers().stream().map(ServerName::text).collect(Collectors.joining(","));
+        return scenario.keepStores() ? List.of("--keep-stores", "--rejoin", servers) : List.of("--rejoin", servers);
     }
 
     @Override
@@ -40,15 +45,15 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
         return scenario.by() == null ? List.of("--lost", scenario.server().text()) : scenario.words();
     }
 
-    /** Only the subcommand passes the servers of {@code --from} to this scenario. */
+    /** Only this option passes the servers of {@code --from} to this scenario. */
     @Override
     public List<String> purge(Scenario.Purge scenario) {
-        return scenario.former().isEmpty() ? List.of() : scenario.words();
+        return scenario.former().isEmpty() ? List.of() : List.of("--remove-stale-peers");
     }
 
     @Override
     public List<String> fallback(Scenario.Fallback scenario) {
-        return plainUnlessItHasOptions(scenario);
+        return scenario.options().isEmpty() ? List.of() : scenario.words();
     }
 
     @Override
@@ -64,7 +69,7 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
     @Override
     public List<String> upgrade(Scenario.Upgrade scenario) {
         return scenario.direct()
-                ? scenario.words()
+                ? List.of("--direct", "--upgrade-to", scenario.to().toString())
                 : List.of("--upgrade-to", scenario.to().toString());
     }
 
@@ -76,9 +81,5 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
     @Override
     public List<String> evacuate(Scenario.Evacuate scenario) {
         return List.of("--drain", FailureScope.encode(scenario.servers()).text());
-    }
-
-    private static List<String> plainUnlessItHasOptions(Scenario scenario) {
-        return scenario.options().isEmpty() ? List.of() : scenario.words();
     }
 }

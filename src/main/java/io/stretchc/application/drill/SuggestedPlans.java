@@ -30,8 +30,9 @@ record SuggestedPlans(String topologyPath, boolean permanentLoss) {
             Map.of("--away", "--unavailable", "--stop", "--drain", "--release", "--upgrade-to");
 
     private static final Set<String> SELECTING_OPTIONS =
-            Set.of("--lost", "--unavailable", "--drain", "--upgrade-to", "--site");
-    private static final Set<String> SELECTING_FLAGS = Set.of("--same-names", "--undo");
+            Set.of("--lost", "--unavailable", "--drain", "--upgrade-to", "--site", "--rebuild", "--rejoin");
+    private static final Set<String> SELECTING_FLAGS =
+            Set.of("--same-names", "--keep-stores", "--remove-stale-peers", "--undo");
 
     /** Returns the arguments of the plan that a refusal suggests; empty if it suggests none. */
     Optional<List<String>> findIn(CommandResult refusal) {

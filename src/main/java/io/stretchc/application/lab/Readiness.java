@@ -18,6 +18,7 @@ import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
 import java.time.Duration;
@@ -188,7 +189,7 @@ public final class Readiness {
         lastUnmetCondition = unmetCondition;
         lastProgress = console.clock().now();
         if (!unmetCondition.isEmpty()) {
-            console.waits(unmetCondition);
+            console.waits("until " + unmetCondition);
         }
     }
 
@@ -241,7 +242,7 @@ public final class Readiness {
                     || !hasReachableQuorum(stream, snapshot)) {
                 continue;
             }
-            String title = "stream " + Messages.quote(stream.account() + "/" + stream.name());
+            String title = "stream " + Messages.quote(StreamPath.of(stream.account(), stream.name()));
             if (stream.now().leader() == null) {
                 return title + " has a leader";
             }

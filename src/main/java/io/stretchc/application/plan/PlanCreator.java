@@ -257,7 +257,8 @@ public final class PlanCreator {
         Optional<String> advice = topology.findVersionAdvice(input.snapshot(), commandArguments());
         if (advice.isPresent() && result instanceof PlanResult.NothingToDo) {
             return new PlanResult.NothingToDo(
-                    "Only the nats-server version differs from the topology. " + advice.get());
+                    "Configurations and streams match the topology, but the nats-server version does not. "
+                            + advice.get());
         }
         advice.ifPresent(text -> console.say("This plan does not change the nats-server version. " + text));
         return result;

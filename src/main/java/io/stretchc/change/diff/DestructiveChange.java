@@ -23,7 +23,7 @@ public enum DestructiveChange {
             the streams that the new meta leader does not know are deleted.""",
             """
             Connect the clusters as leaf nodes instead, each with its own JetStream domain. To use gateways, back up
-            the streams of all clusters with `stretchc backup TOPOLOGY --out DIR`, delete them with `nats stream
+            the streams of all clusters with `stretchc backup`, delete them with `nats stream
             rm`, connect the clusters, and run `stretchc restore-stream`. If the other cluster has never run, no
             data is at risk: do a manual rolling restart with the compiled configurations, and start the other
             cluster afterwards."""),
@@ -38,7 +38,7 @@ public enum DestructiveChange {
             A standalone server joins a cluster. The new meta group does not know its streams, so they are deleted
             half a minute after the start.""",
             """
-            Back up the streams with `stretchc backup TOPOLOGY --out DIR`, using the deployed topology. Then stop
+            Back up the streams with `stretchc backup`, using the deployed topology. Then stop
             the server, start all servers with their compiled configurations, and run `stretchc restore-stream`."""),
 
     /** A clustered server becomes standalone. */
@@ -51,7 +51,7 @@ public enum DestructiveChange {
             A clustered server becomes standalone. It does not serve the streams of the cluster, although its
             replicas stay on disk.""",
             """
-            Back up the streams with `stretchc backup TOPOLOGY --out DIR`, using the deployed topology. Then stop
+            Back up the streams with `stretchc backup`, using the deployed topology. Then stop
             all servers, start this one with its compiled configuration and an empty `store_dir`, and run `stretchc
             restore-stream`."""),
 
@@ -103,8 +103,8 @@ public enum DestructiveChange {
             The account is removed, is renamed, or loses JetStream. Its streams stay on disk, and are available
             again if you revert the change.""",
             """
-            Keep the account. To rename it, add the new account, back up the streams with `stretchc backup TOPOLOGY
-            --out DIR`, and restore them into the new account with `nats stream restore`. Then delete the old
+            Keep the account. To rename it, add the new account, back up the streams with `stretchc backup`,
+            and restore them into the new account with `nats stream restore`. Then delete the old
             streams with `nats stream rm`, and remove the old account.""");
 
     /** The servers on which the change puts streams at risk. */

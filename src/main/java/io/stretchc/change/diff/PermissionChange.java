@@ -2,6 +2,7 @@ package io.stretchc.change.diff;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,4 +16,31 @@ public record PermissionChange(
         @JsonProperty("user") @Nullable String user,
         @JsonProperty("rule") String rule,
         @JsonProperty("before") List<String> before,
-        @JsonProperty("after") List<String> after) {}
+        @JsonProperty("after") List<String> after) {
+    private static final int MAX_LISTED = 6;
+
+    /** Lists the old values with the given formatter; empty if the rule was not set. */
+    public String describeBefore(Function<List<String>, String> formatter) {
+        return describe(before, after, formatter);
+    }
+
+    /** Lists the new values with the given formatter; empty if the rule is not set. */
+    public String describeAfter(Function<List<String>, String> formatter) {
+        return describe(after, before, formatter);
+    }
+
+    /** Of a long list, only the values that the other side lacks are shown, so that they cannot be cut off. */
+    private static String describe(
+            List<String> values, List<String> otherValues, Function<List<String>, String> formatter) {
+        if (values.isEmpty()) {
+            return "";
+        }
+        List<String> differing =
+                values.stream().filter(value -> !otherValues.contains(value)).toList();
+        int unchanged = values.size() - differing.size();
+        if (values.size() <= MAX_LISTED || unchanged == 0) {
+            return formatter.apply(values);
+        }
+        return (differing.isEmpty() ? "" : formatter.apply(differing) + ", plus ") + unchanged + " unchanged";
+    }
+}

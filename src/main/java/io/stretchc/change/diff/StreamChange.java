@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.StreamPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public record StreamChange(
 
     /** Returns {@code ACCOUNT/STREAM}. */
     public String path() {
-        return account + "/" + name;
+        return StreamPath.of(account, name);
     }
 
     boolean hasDifference() {

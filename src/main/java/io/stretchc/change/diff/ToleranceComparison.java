@@ -4,6 +4,7 @@ import io.stretchc.change.survival.GroupOutcome;
 import io.stretchc.change.survival.RaftGroup;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -120,7 +121,7 @@ final class ToleranceComparison {
         table.breakingPoints().stream()
                 .flatMap(point -> point.groups().stream())
                 .filter(group -> group.size() > 0)
-                .forEach(group -> groups.put(group.account() + "/" + group.name(), group));
+                .forEach(group -> groups.put(StreamPath.of(group.account(), group.name()), group));
         return groups;
     }
 }

@@ -93,6 +93,13 @@ public record TopologyComparison(
         return new ServerComparison(compiler, reloads, before.backbone(), after.backbone()).servers();
     }
 
+    /** Compares the accounts of the backbone only. */
+    public TopologyDiff.Accounts accounts(ResolvedTopology before, ResolvedTopology after) {
+        var comparison = new ServerComparison(compiler, reloads, before.backbone(), after.backbone());
+        return new TopologyDiff.Accounts(
+                after.backbone().name(), comparison.accountChanges, comparison.permissionChanges);
+    }
+
     /** Returns the servers that must change in the leaf clusters of both topologies. No plan changes those. */
     public List<ServerName> changedLeafServers(ResolvedTopology before, ResolvedTopology after) {
         var changed = new ArrayList<ServerName>();

@@ -1,6 +1,7 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.change.survival.SurvivalTable;
+import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -40,7 +41,15 @@ public record TopologyDiff(
      * @param permissions the old and new values of those settings that grant or deny access to subjects
      */
     public record Accounts(
-            String cluster, List<ServerChange.ClassifiedChange> settings, List<PermissionChange> permissions) {}
+            String cluster, List<ServerChange.ClassifiedChange> settings, List<PermissionChange> permissions) {
+        /** Returns the changed settings without those that {@link #permissions} has with complete values. */
+        public List<SettingChange> settingsBesidesPermissions() {
+            return settings.stream()
+                    .map(ServerChange.ClassifiedChange::change)
+                    .filter(change -> permissions.isEmpty() || !PermissionComparison.covers(change))
+                    .toList();
+        }
+    }
 
     /** Adds a warning for each finding that the topology did not have before. */
     public TopologyDiff with(List<Diagnostic> findings, List<Diagnostic> previousFindings) {

@@ -458,7 +458,7 @@ public sealed interface WarningCause {
             String values = changes.stream().map(SettingChange::describe).collect(Collectors.joining(", "));
             return Messages.format("""
                     Retention is reduced: %s. When you apply this change, nats-server immediately deletes every message
-                    that the new settings do not retain. To save a copy first, run `stretchc backup TOPOLOGY --out DIR`.""", values);
+                    that the new settings do not retain. To keep a copy, back up the stream first with `stretchc backup`.""", values);
         }
 
         @Override

@@ -19,7 +19,9 @@ import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.DroppedSettings;
+import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -123,11 +125,15 @@ public final class ChangePlanner {
             return resultOf(new PlanResult.Refused(refusals));
         }
         Scenario.Converge scenario = buildScenario(changes, differences, scope, restarts);
+        List<ObservedConfiguration> observed =
+                hosting == Hosting.LOCAL ? List.of() : baseline.observedConfigurations(scenario.reconfigured());
+        PlanResult result = Planner.plan(
+                input,
+                scenario.expecting(observed)
+                        .withConfigurationChanges(findConfigurationChanges(changes, observed, previousTopology)));
         if (hosting == Hosting.LOCAL) {
-            return resultOf(Planner.plan(input, scenario));
+            return resultOf(result);
         }
-        PlanResult result =
-                Planner.plan(input, scenario.expecting(baseline.observedConfigurations(scenario.reconfigured())));
         List<ServerChange> planned = differences.servers().stream()
                 .filter(change -> scenario.changes(change.name()))
                 .toList();
@@ -221,7 +227,7 @@ public final class ChangePlanner {
                 %s [was|were] removed from the meta group, probably by a failover. The old stores may have
                 messages that no other server has, so do not start these servers manually.
 
-                To rebuild them, run `stretchc plan restore --site %s TOPOLOGY`. If they are no longer needed,
+                To rebuild them, run `stretchc plan --rebuild %s TOPOLOGY`. If they are no longer needed,
                 remove them from the topology.""", removed, site));
     }
 
@@ -244,7 +250,7 @@ public final class ChangePlanner {
         if (!absent.isEmpty()) {
             notices.add(Messages.format("""
                 %s will be added as [a new server with an empty store|new servers with empty stores]. If a
-                failover removed [it|them], do not apply this plan: use `stretchc plan restore` instead.""", absent));
+                failover removed [it|them], do not apply this plan: use `--rebuild` instead.""", absent));
         }
         noteManualStops(scope.filter(undeclaredServers()));
         return new Differences(comparison.servers(snapshot, target), List.of(), List.of(), List.of());
@@ -374,6 +380,16 @@ public final class ChangePlanner {
         return scenario.dropping(differences.dropped());
     }
 
+    /** Servers do not report their users and permissions, so only a previous topology has the old values of those. */
+    private List<ConfigurationChange> findConfigurationChanges(
+            List<ServerChange> changes, List<ObservedConfiguration> observed, @Nullable ResolvedTopology previous) {
+        var found = new ArrayList<>(ConfigurationChanges.ofServers(changes, observed));
+        if (previous != null && changes.stream().anyMatch(ServerChange::accountsChange)) {
+            found.addAll(ConfigurationChanges.ofAccounts(comparison.accounts(asItRuns(previous), target)));
+        }
+        return List.copyOf(found);
+    }
+
     private List<ServerName> filterRunning(List<ServerName> servers) {
         return servers.stream()
                 .filter(name -> snapshot.server(name).isPresent())
@@ -393,7 +409,7 @@ public final class ChangePlanner {
         for (ServerChange change : changes) {
             change.settings().forEach(setting -> names.add(setting.change().name()));
             if (change.accountsChange()) {
-                names.add("accounts");
+                names.add(Scenario.Converge.ACCOUNTS);
             }
         }
         return List.copyOf(names);

@@ -54,13 +54,22 @@ public record RecoveryForecast(
         if (result instanceof PlanResult.Planned planned) {
             Technique technique = planned.plan().strategy().technique();
             int steps = stepCounter.applyAsInt(planned.plan());
-            String method = technique == null ? "" : "using " + technique.title();
+            String method = technique == null ? "" : "with " + describe(technique);
             String text = steps + " steps" + (method.isEmpty() ? "" : ", " + method);
             return new SurvivalTable.Recovery(steps, text, method, null);
         }
         return result instanceof PlanResult.Refused refused
                 ? SurvivalTable.Recovery.refused(refused.reasons().get(0).problem())
                 : SurvivalTable.Recovery.withoutPlan("not needed");
+    }
+
+    private static String describe(Technique technique) {
+        return switch (technique) {
+            case ARBITER -> "an arbiter";
+            case NEW_SERVERS -> "new servers";
+            case STAND_INS -> "stand-ins";
+            case RESCUE -> "a lowered quorum";
+        };
     }
 
     /** Plans the recovery from a loss; empty if the version is unknown. */

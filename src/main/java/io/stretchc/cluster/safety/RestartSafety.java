@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -90,7 +91,7 @@ public final class RestartSafety {
         for (StreamState stream : snapshot.streams()) {
             for (ConsumerState consumer : stream.consumers()) {
                 if (consumer.durable() && mustWaitFor(consumer)) {
-                    paths.add(stream.account() + "/" + stream.name() + "/" + consumer.name());
+                    paths.add(StreamPath.of(stream.account(), stream.name()) + "/" + consumer.name());
                 }
             }
         }

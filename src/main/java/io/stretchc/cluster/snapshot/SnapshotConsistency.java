@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class SnapshotConsistency {
         checkMetaGroup(snapshot.meta());
         var streamIds = new HashSet<List<String>>();
         for (StreamState stream : snapshot.streams()) {
-            String group = "stream " + Messages.quote(stream.account() + "/" + stream.name());
+            String group = "stream " + Messages.quote(StreamPath.of(stream.account(), stream.name()));
             if (!streamIds.add(List.of(stream.account(), stream.name()))) {
                 report("%s is listed twice", group);
             }

@@ -4,6 +4,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,7 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
     private static void addStreams(List<String> sentences, List<Problem> problems, ProblemKind kind, String state) {
         List<String> streams = problems.stream()
                 .filter(problem -> problem.kind() == kind)
-                .map(problem -> problem.account() + "/" + problem.stream())
+                .map(problem -> StreamPath.of(problem.account(), problem.stream()))
                 .distinct()
                 .toList();
         if (!streams.isEmpty()) {

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import java.util.List;
 import java.util.Optional;
 
@@ -102,7 +103,7 @@ final class StreamRules implements Rule {
 
                     Publish to a stream with `retention: limits`, let the work queue source from it, and mirror that
                     stream instead.""",
-                    stream.account() + "/" + mirrored.name(),
+                    StreamPath.of(stream.account().text(), mirrored.name()),
                     stream.qualifiedName());
         }
     }

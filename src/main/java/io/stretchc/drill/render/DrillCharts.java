@@ -3,9 +3,9 @@ package io.stretchc.drill.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rto;
-import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,7 +111,7 @@ final class DrillCharts {
         int scale = chooseScale(stream.acksPerSecond());
         double disruptionSecond = Milestone.disruptionTime(milestones).orElse(0L) / 1e9;
         return new StreamChart(
-                Messages.escapeControls(StreamLabel.of(account, stream.name())),
+                Messages.escapeControls(StreamPath.of(account, stream.name())),
                 stream.acked(),
                 DrillText.describeOutage(stream),
                 scale,

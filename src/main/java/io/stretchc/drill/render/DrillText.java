@@ -4,9 +4,9 @@ import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
-import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextTable;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class DrillText {
         TextTable table = screen.newTable().addRow("STREAM", "ACKED", "LONGEST WRITE OUTAGE");
         for (StreamTimeline stream : report.streams()) {
             table.addRow(
-                    Messages.escapeControls(StreamLabel.of(report.account(), stream.name())),
+                    Messages.escapeControls(StreamPath.of(report.account(), stream.name())),
                     Messages.formatNumber(stream.acked()),
                     describeOutage(stream));
         }

@@ -7,8 +7,8 @@ import io.stretchc.lab.ledger.Interval;
 import io.stretchc.lab.ledger.Intervals;
 import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.StreamAudit;
-import io.stretchc.lab.ledger.StreamLabel;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
 import io.stretchc.render.TextTable;
@@ -96,7 +96,7 @@ public final class AuditText {
 
     private static String label(AuditReport report, StreamAudit stream) {
         return Messages.sanitize(
-                StreamLabel.of(report.header().account(), stream.stream().name()));
+                StreamPath.of(report.header().account(), stream.stream().name()));
     }
 
     private static String describeVerdict(AuditReport report) {

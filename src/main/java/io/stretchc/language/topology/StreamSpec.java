@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import io.stretchc.platform.text.StreamPath;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -83,6 +84,6 @@ public record StreamSpec(
 
     /** Returns {@code ACCOUNT/STREAM}, or only the name if the stream lacks its account. */
     public String qualifiedName() {
-        return account.text().isEmpty() ? name.text() : account + "/" + name;
+        return StreamPath.of(account.text(), name.text());
     }
 }

@@ -67,6 +67,11 @@ public sealed interface Scenario {
         return List.of();
     }
 
+    /** The old and new values of settings that change, besides those in {@link #observed}. */
+    default List<ConfigurationChange> configurationChanges() {
+        return List.of();
+    }
+
     /** The configurations that servers must still run when the plan replaces them. */
     default List<ObservedConfiguration> observed() {
         return List.of();
@@ -430,6 +435,7 @@ public sealed interface Scenario {
      * @param former the servers that leave, as the topology before declared them
      * @param observed what the servers that get a new configuration ran when the plan was created
      * @param droppedSettings the settings of streams that only the previous topology declared
+     * @param configurationChanges the values of the changed settings that are not in {@code observed}
      */
     @JsonTypeName("converge")
     record Converge(
@@ -457,8 +463,38 @@ public sealed interface Scenario {
             List<ObservedConfiguration> observed,
 
             @JsonProperty("dropped_settings") @Stored(optional = true)
-            List<DroppedSettings> droppedSettings)
+            List<DroppedSettings> droppedSettings,
+
+            @JsonProperty("configuration_changes") @Stored(optional = true)
+            List<ConfigurationChange> configurationChanges)
             implements Scenario {
+        /** Stands in {@link #settings} for all settings of accounts, which all servers share. */
+        public static final String ACCOUNTS = "accounts";
+
+        /** Creates a change without the values of its settings. */
+        public Converge(
+                List<ServerName> reload,
+                List<ServerName> restart,
+                List<ServerName> reroute,
+                List<ServerName> onlyServers,
+                List<StreamId> onlyStreams,
+                List<Former> former,
+                List<String> settings,
+                List<ObservedConfiguration> observed,
+                List<DroppedSettings> droppedSettings) {
+            this(
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    droppedSettings,
+                    List.of());
+        }
+
         /** Creates a change that replaces the configurations of its servers without checking what they run. */
         public Converge(
                 List<ServerName> reload,
@@ -482,13 +518,38 @@ public sealed interface Scenario {
                     former,
                     settings,
                     configurations,
-                    droppedSettings);
+                    droppedSettings,
+                    configurationChanges);
         }
 
         /** Returns this change extended by resetting these stream settings to their defaults. */
         public Converge dropping(List<DroppedSettings> dropped) {
             return new Converge(
-                    reload, restart, reroute, onlyServers, onlyStreams, former, settings, observed, dropped);
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    dropped,
+                    configurationChanges);
+        }
+
+        /** Returns this change with the old and new values of its settings. */
+        public Converge withConfigurationChanges(List<ConfigurationChange> changes) {
+            return new Converge(
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    droppedSettings,
+                    changes);
         }
 
         /** The servers that get a new configuration. */

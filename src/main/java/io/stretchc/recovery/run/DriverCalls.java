@@ -134,7 +134,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     private Reply reload(Outcome written, ServerState server) throws QueryFault {
         if (written instanceof Outcome.ByPerson manualStep) {
             return Reply.success(
-                    ConfigureServer.withId(manualStep.what(), server.now().id()));
+                    manualStep.what().replace(ConfigureServer.ID, server.now().id()));
         }
         if (!(written instanceof Outcome.Acted acted)) {
             return toReply(written);

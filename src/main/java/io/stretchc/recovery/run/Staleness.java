@@ -5,6 +5,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.RecordedValues;
@@ -146,7 +147,7 @@ public final class Staleness {
         List<Step> steps = approved.steps().stream()
                 .filter(s -> !s.action().is(WAITS))
                 .filter(s -> Optional.ofNullable(s.action().stream())
-                        .filter(id -> stream.equals(id.account() + "/" + id.name()))
+                        .filter(id -> stream.equals(StreamPath.of(id.account(), id.name())))
                         .isPresent())
                 .toList();
         return !steps.isEmpty() && steps.stream().allMatch(s -> isAlreadyDone(s, snapshot));
@@ -163,7 +164,7 @@ public final class Staleness {
         var losses = new LinkedHashMap<String, LossEntry>();
         plan.losses().stream()
                 .filter(l -> !l.impact().isReducedRedundancy() && l.deleted() == null)
-                .forEach(l -> losses.put(l.account() + "/" + l.stream(), l));
+                .forEach(l -> losses.put(StreamPath.of(l.account(), l.stream()), l));
         return losses;
     }
 

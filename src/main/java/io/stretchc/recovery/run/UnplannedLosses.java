@@ -8,6 +8,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.StreamId;
@@ -48,7 +49,7 @@ final class UnplannedLosses {
         List<String> unreported = Stream.concat(
                         unheld.streams().stream(), snapshot.streams().stream().filter(s -> hasLostQuorum(snapshot, s)))
                 .filter(s -> !reported.contains(StreamId.of(s)))
-                .map(s -> s.account() + "/" + s.name())
+                .map(s -> StreamPath.of(s.account(), s.name()))
                 .distinct()
                 .sorted()
                 .toList();
@@ -106,7 +107,7 @@ final class UnplannedLosses {
         });
         List<String> recreated = snapshot.streams().stream()
                 .filter(s -> !hasLostQuorum(snapshot, s) && withoutReplica.contains(StreamId.of(s)))
-                .map(s -> s.account() + "/" + s.name())
+                .map(s -> StreamPath.of(s.account(), s.name()))
                 .toList();
         return recreated.isEmpty() ? List.of() : List.of(Messages.format("""
                     Warning: %s lost all replicas. [It exists|They exist] again and [accepts|accept] writes, but

@@ -27,7 +27,9 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
         String partitionHint = unreachable.size() > 1
                 ? "; " + StepLabels.servers(unreachable) + " are unreachable, and may be partitioned"
                 : "";
-        return describe(conditions.awaited(snapshot, calls), snapshot)
+        List<Condition> awaited = conditions.awaited(snapshot, calls);
+        return (awaited.isEmpty() ? "for " : "until ")
+                + describe(awaited, snapshot)
                 + removedNameHint(snapshot, elapsed)
                 + partitionHint;
     }

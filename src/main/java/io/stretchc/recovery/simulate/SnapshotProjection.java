@@ -16,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Projects a world to the snapshot that {@code observe} would take of it, so that the conditions of steps can be
@@ -26,7 +24,6 @@ import java.util.regex.Pattern;
  */
 public final class SnapshotProjection {
     private static final String DOMAIN = "hub";
-    private static final Pattern UNNAMED = Pattern.compile("\\(peer (.*)\\)");
 
     private final World world;
     private final SortedSet<ServerName> reachable;
@@ -171,7 +168,8 @@ public final class SnapshotProjection {
     /** A world names a peer whose server name is unknown after its id; a snapshot has the id alone. */
     private Member toMember(ServerName name, boolean current, boolean offline) {
         var now = new Member.Now(current, offline, 0, Duration.ZERO);
-        Matcher unnamed = UNNAMED.matcher(name.text());
-        return unnamed.matches() ? new Member(null, unnamed.group(1), now) : new Member(name, name.peerId(), now);
+        return UnnamedPeers.decode(name)
+                .map(peerId -> new Member(null, peerId, now))
+                .orElseGet(() -> new Member(name, name.peerId(), now));
     }
 }

@@ -51,7 +51,7 @@ enum StatePrecondition {
     STREAM_HAS_ALL_PEERS(
             Set.of(WORKS, AFTER, END),
             "A stream has fewer peers than replicas.",
-            "Add the missing peers with `stretchc plan fallback TOPOLOGY`, or scale the stream down."
+            "Add the missing peers with `stretchc plan TOPOLOGY`, or scale the stream down."
                     + " Then run this command again."),
     STREAM_IS_NOT_MOVING(
             Set.of(WORKS, AFTER, END),

@@ -156,7 +156,10 @@ public record World(
     /** Returns the name of a peer; null for null. */
     @Nullable
     ServerName nameOf(@Nullable Peer peer) {
-        return peer == null ? null : peer.name() == null ? nameOf(peer.id()) : peer.name();
+        if (peer == null) {
+            return null;
+        }
+        return peer.name() == null ? nameOf(peer.id()) : peer.name();
     }
 
     /** Returns the name of the server with a peer id. A peer whose name is unknown is named after its id. */
@@ -164,7 +167,7 @@ public record World(
         return Stream.concat(nodes.keySet().stream(), meta.peers().stream())
                 .filter(n -> peer.equals(n.peerId()))
                 .findFirst()
-                .orElseGet(() -> new ServerName(new Peer(peer, null).label()));
+                .orElseGet(() -> UnnamedPeers.encode(peer));
     }
 
     static <T> SortedSet<T> with(SortedSet<T> set, T element) {

@@ -143,7 +143,7 @@ final class WorldReader {
     }
 
     private static ServerName nameOf(Member member) {
-        return member.name() != null ? member.name() : new ServerName(member.label());
+        return member.name() != null ? member.name() : UnnamedPeers.encode(member.peer());
     }
 
     private Meta readMetaGroup() {

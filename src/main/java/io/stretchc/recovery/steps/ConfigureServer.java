@@ -33,16 +33,29 @@ public record ConfigureServer(
     /**
      * The placeholder for the server id in the reload command. The id changes at every start, so no plan contains it.
      */
-    public static final String ID = ReloadInstructions.SERVER_ID;
+    public static final String ID = "SERVER_ID";
 
-    /** Returns the manual instructions of a reload step with the server id in place of {@link #ID}. */
+    /**
+     * Returns the manual instructions of a saved reload step with the server id in place of {@link #ID}, and without
+     * the part on how to find it.
+     *
+     * @deprecated depends on the wording of plans. The executor replaces {@link #ID} in the text of a manual step.
+     */
+    @Deprecated
     public static String withId(String instructions, String serverId) {
-        return ReloadInstructions.withServerId(instructions, serverId);
+        return instructions
+                .replaceFirst(", where " + ID + " (is on|stands in) the first line of `[^`]*`", "")
+                .replace(ID, serverId);
     }
 
-    /** Returns the manual instructions of a reload step without the reload request, which {@code apply} then sends. */
+    /**
+     * Returns the manual instructions of a saved reload step without the reload request.
+     *
+     * @deprecated depends on the wording of plans. A driver can word its own instructions from this action.
+     */
+    @Deprecated
     public static String withoutReload(String instructions) {
-        return ReloadInstructions.withoutRequest(instructions);
+        return instructions.replaceFirst("(?s)[;,] then `nats request .*", "");
     }
 
     /** Returns whether a server of this version loads the configuration on a request, without a restart or a signal. */

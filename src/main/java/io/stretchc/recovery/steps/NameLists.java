@@ -37,4 +37,9 @@ public final class NameLists {
     static String describePlacement(Collection<String> tags) {
         return tags.isEmpty() ? "any server" : "placement " + String.join(", ", tags);
     }
+
+    /** Joins values with commas; an empty list is {@code (none)}. */
+    public static String joinOrNone(List<String> values) {
+        return values.isEmpty() ? "(none)" : String.join(", ", values);
+    }
 }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param undo how to undo the step, or null if it is irreversible
  * @param byHand how the operator performs the step without stretchc
  * @param reason why the plan has the step at this position
+ * @param previousValue the placement or the replica count that the step replaces, as a plan's summary shows
+ *     them; null for other steps, and in plans of earlier versions
  */
 public record Step(
         @JsonProperty("id") @Stored(pattern = "[A-Za-z0-9_.~-]+")
@@ -31,11 +33,28 @@ public record Step(
         @JsonProperty("risk") Risk risk,
         @JsonProperty("undo") @Nullable String undo,
         @JsonProperty("by_hand") ByHand byHand,
-        @JsonProperty("reason") @Stored(mayBeEmpty = true) String reason) {
+        @JsonProperty("reason") @Stored(mayBeEmpty = true) String reason,
+
+        @JsonProperty("previous_value") @Stored(optional = true) @Nullable
+        String previousValue) {
     public Step {
         if (byHand.commands().size() != action.commands().size()) {
             throw new IllegalArgumentException("a step lacks the commands for doing it by hand");
         }
+    }
+
+    /** Creates a step that replaces no value. */
+    public Step(
+            StepId id,
+            Action action,
+            List<Condition> before,
+            List<Condition> after,
+            Duration within,
+            Risk risk,
+            @Nullable String undo,
+            ByHand byHand,
+            String reason) {
+        this(id, action, before, after, within, risk, undo, byHand, reason, null);
     }
 
     /** Returns the command line with the given purpose, which must be one of the action's {@link Action#commands()}. */

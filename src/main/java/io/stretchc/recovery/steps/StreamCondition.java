@@ -199,8 +199,8 @@ public sealed interface StreamCondition extends Condition {
         @Override
         public String describe() {
             return Messages.format("""
-                stream `%s` has a leader and %s current [replica|replicas] at sequence %s or later, and its
-                durable consumers are fully replicated""", stream.path(), replicas, lastSequence);
+                stream `%s` has a leader and %s current [replica|replicas]%s, and its
+                durable consumers are fully replicated""", stream.path(), replicas, describeSequence(lastSequence));
         }
 
         @Override
@@ -249,8 +249,7 @@ public sealed interface StreamCondition extends Condition {
         @Override
         public String describe() {
             return Messages.format("""
-                stream `%s` has a leader and at least %s reachable [replica|replicas], all current at sequence
-                %s or later""", stream.path(), reachableReplicas, lastSequence);
+                stream `%s` has a leader and at least %s reachable [replica|replicas], all current%s""", stream.path(), reachableReplicas, describeSequence(lastSequence));
         }
 
         @Override
@@ -373,5 +372,10 @@ public sealed interface StreamCondition extends Condition {
     private static boolean hasReachedSequence(StreamState state, ServerName server, long sequence) {
         return state.now().replicas().stream()
                 .anyMatch(replica -> replica.server().equals(server) && replica.lastSequence() >= sequence);
+    }
+
+    /** Every replica has reached sequence 0, so that goes without saying. */
+    private static String describeSequence(long lastSequence) {
+        return lastSequence == 0 ? "" : " at sequence " + lastSequence + " or later";
     }
 }

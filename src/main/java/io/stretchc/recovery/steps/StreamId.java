@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.Inline;
+import io.stretchc.platform.text.StreamPath;
 import java.util.Optional;
 
 /** Identifies a stream by its account and name. */
@@ -24,7 +25,7 @@ public record StreamId(
 
     /** Returns {@code ACCOUNT/STREAM}, as the command line names a stream. */
     public String path() {
-        return account + "/" + name;
+        return StreamPath.of(account, name);
     }
 
     /** Returns the words for the stream in the title of an action. */

@@ -9,6 +9,7 @@ import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.ManualDriver;
+import io.stretchc.driver.ManualInstructions;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
@@ -169,7 +170,7 @@ class ApprovalTest {
 
     private Consent consent() throws ApplyFailure {
         return new Approval(console, options(), plan, ID, progress, "me")
-                .obtainConsent(new ManualDriver(plan, unused -> "", question -> false));
+                .obtainConsent(new ManualDriver(plan, ManualInstructions.AS_PLANNED, question -> false));
     }
 
     private Optional<String> emptyStoreRefusal() {

@@ -9,19 +9,16 @@ import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.Main;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.run.SimulatedCluster;
-import io.stretchc.recovery.simulate.BarePlans;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
-import io.stretchc.recovery.steps.Step;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,11 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A topology change that was not compiled would reach no server, although every step succeeds. */
 class CompiledFilesTest {
@@ -96,53 +95,79 @@ class CompiledFilesTest {
     /** Nobody copies a file into a pod. */
     @Test
     void aManualConfigurationStepSuggestsHelmIfHelmValuesWereCompiled() throws IOException {
-
         ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
-        var renderer = new ManualStepRenderer(console(), options(), cluster);
+        ManualStepRenderer renderer = renderer(cluster);
         ServerModel server = cluster.servers().get(0);
-        String text =
-                "put OUT/STRETCH/servers/us_1.conf, where OUT is the output directory of `stretchc compile`, in the"
-                        + " place of its configuration";
-        Step configure = manualStep(new ConfigureServer(server.name(), server.tags(), /* restart= */ false), text);
-        Step withTemporaryTags =
-                manualStep(new ConfigureServer(server.name(), List.of("temporary"), /* restart= */ false), text);
-        assertThat(renderer.render(configure)).startsWith("put " + work + "/STRETCH/servers/us_1.conf in the place");
+        var configure = new ConfigureServer(server.name(), server.tags(), /* restart= */ false);
+        var withTemporaryTags = new ConfigureServer(server.name(), List.of("temporary"), /* restart= */ false);
+        assertThat(renderer.describeConfigure(configure).orElseThrow())
+                .contains(work + "/STRETCH/servers/us_1.conf")
+                .doesNotContain("helm");
 
         Files.createDirectory(work.resolve("STRETCH/helm"));
 
-        assertThat(renderer.render(withTemporaryTags)).startsWith("put ");
-        assertThat(renderer.render(configure))
+        assertThat(renderer.describeConfigure(withTemporaryTags).orElseThrow())
+                .contains("temporary")
+                .doesNotContain("helm");
+        assertThat(renderer.describeConfigure(configure).orElseThrow())
                 .contains("helm upgrade", work.resolve("STRETCH/helm").toString());
     }
 
-    /** Fails if the planner words its explanation of {@code OUT} in a way that the renderer does not recognise. */
     @ParameterizedTest
-    @ValueSource(strings = {"recover", "converge"})
-    void theOutputDirectoryReplacesItsPlaceholderAndTheExplanationOfIt(String word) {
-        PlannedScenario scenario = PlannedScenario.of(word, "2.10.27");
-        var renderer =
-                new ManualStepRenderer(console(), options(), scenario.topology().backbone());
+    @CsvSource({
+        "recover, 2.10.27",
+        "recover, 2.12.15",
+        "restore, 2.12.15",
+        "restore-same-names, 2.12.15",
+        "replace, 2.10.27",
+        "fallback, 2.9.10",
+        "converge, 2.10.27"
+    })
+    void aManualStepNamesTheFileOfThePlanInTheRealOutputDirectory(String word, String version) {
+        PlannedScenario scenario = PlannedScenario.of(word, version);
+        ManualStepRenderer renderer = renderer(scenario.topology().backbone());
+        Pattern compiledFile = Pattern.compile("OUT(/\\S+\\.conf)");
 
         assertThat(scenario.plan().steps())
                 .filteredOn(step -> step.byHand().instructions().contains("OUT/"))
                 .isNotEmpty()
-                .allSatisfy(step ->
-                        assertThat(renderer.render(step)).contains(work + "/").doesNotContainPattern("\\bOUT\\b"));
+                .allSatisfy(step -> {
+                    Matcher planned = compiledFile.matcher(step.byHand().instructions());
+                    assertThat(planned.find()).isTrue();
+                    assertThat(describe(renderer, step.action()))
+                            .contains(work + planned.group(1))
+                            .doesNotContainPattern("\\bOUT\\b");
+                });
     }
 
-    /** Plans that earlier versions saved contain these words. */
     @Test
-    void theInstructionsOfASavedPlanAreStillCompleted() {
-        var renderer = new ManualStepRenderer(
-                console(), options(), Topologies.resolve(Topologies.STRETCH).backbone());
-        Step start = manualStep(
-                new StartServer(new ServerName("emea_4"), Role.ARBITER, new SiteName("emea"), /* blank= */ true),
-                "in emea, as emea_4: start `nats-server -c OUT/STRETCH/arbiters/emea_4.conf`, where OUT is the output"
-                        + " directory of `stretchc compile` or `stretchc arbiter`; its store is ./data/emea_4");
+    void theDeploymentOfAConfigurationLacksItsReloadRequest() {
+        ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
+        ServerModel server = cluster.servers().get(0);
+        var reload = new ConfigureServer(server.name(), server.tags(), /* restart= */ false);
 
-        assertThat(renderer.render(start))
-                .isEqualTo("in emea, as emea_4: start `nats-server -c " + work
-                        + "/STRETCH/arbiters/emea_4.conf`; its store is ./data/emea_4");
+        String deployment = renderer(cluster).describeDeployment(reload).orElseThrow();
+
+        assertThat(deployment).contains("nats-server -t -c").doesNotContain("nats request");
+        assertThat(renderer(cluster).describeConfigure(reload).orElseThrow())
+                .startsWith(deployment)
+                .contains("nats request --raw '$SYS.REQ.SERVER.SERVER_ID.RELOAD' '' --context=")
+                .doesNotContain("nats server info");
+    }
+
+    private static String describe(ManualStepRenderer renderer, Action action) {
+        if (action instanceof StartServer start) {
+            return renderer.describeStart(start).orElseThrow();
+        }
+        if (action instanceof RetagServer retag) {
+            return renderer.describeRetag(retag).orElseThrow();
+        }
+        return renderer.describeConfigure((ConfigureServer) action).orElseThrow();
+    }
+
+    private ManualStepRenderer renderer(ClusterModel cluster) {
+        return new ManualStepRenderer(
+                console(), options(), cluster, ServerVersion.parse("2.12.15").orElseThrow());
     }
 
     private Optional<Path> outdated() {
@@ -185,19 +210,5 @@ class CompiledFilesTest {
                 Terminal.NONE,
                 LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
-    }
-
-    private static Step manualStep(Action action, String instructions) {
-        Step step = BarePlans.steps(List.of(action)).get(0);
-        return new Step(
-                step.id(),
-                action,
-                step.before(),
-                step.after(),
-                step.within(),
-                step.risk(),
-                step.undo(),
-                new ByHand(instructions),
-                step.reason());
     }
 }

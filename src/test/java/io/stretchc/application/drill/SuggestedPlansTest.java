@@ -98,6 +98,7 @@ class SuggestedPlansTest {
         "stretchc plan t.yaml --lab x --stop us, --drain us",
         "stretchc plan --release 2.15.1 t.yaml, --upgrade-to 2.15.1",
         "stretchc plan restore --site us t.yaml --same-names, restore --site us --same-names",
+        "stretchc plan t.yaml --same-names --rebuild us, --same-names --rebuild us",
         "stretchc plan t.yaml -o plan.yaml, ''"
     })
     void argumentsAreFoundInAnyPositionAndUnderEitherName(String command, String arguments) {

@@ -166,9 +166,14 @@ public class OddSnapshotsTest {
         }
 
         private static List<String> labels(List<Member> members) {
-            return members.stream()
-                    .map(m -> m.label() + (m.now().offline() ? "!" : m.now().current() ? "" : "?"))
-                    .toList();
+            return members.stream().map(m -> m.label() + stateMark(m.now())).toList();
+        }
+
+        private static String stateMark(Member.Now state) {
+            if (state.offline()) {
+                return "!";
+            }
+            return state.current() ? "" : "?";
         }
 
         ClusterSnapshot of(ClusterSnapshot whole) {

@@ -67,6 +67,19 @@ final class ReferencePlans {
         return Optional.of(builder.plan);
     }
 
+    private static Impact impactOf(int replicas, int survivors) {
+        if (replicas == 1) {
+            return survivors == 0 ? Impact.SINGLE_LOST : Impact.SINGLE_ALIVE;
+        }
+        if (survivors == 0) {
+            return Impact.NONE_ALIVE;
+        }
+        if (survivors > replicas / 2) {
+            return Impact.MAJORITY_ALIVE;
+        }
+        return survivors == 1 ? Impact.ONE_COPY_ALIVE : Impact.MINORITY_ALIVE;
+    }
+
     /** Returns a loss report that is true for each stream. */
     static List<LossEntry> losses(World world) {
         var losses = new ArrayList<LossEntry>();
@@ -77,13 +90,7 @@ final class ReferencePlans {
                     .mapToLong(c -> c.lastSequence())
                     .max()
                     .orElse(0);
-            Impact impact = stream.replicas() == 1
-                    ? held.isEmpty() ? Impact.SINGLE_LOST : Impact.SINGLE_ALIVE
-                    : held.isEmpty()
-                            ? Impact.NONE_ALIVE
-                            : held.size() > stream.replicas() / 2
-                                    ? Impact.MAJORITY_ALIVE
-                                    : held.size() == 1 ? Impact.ONE_COPY_ALIVE : Impact.MINORITY_ALIVE;
+            Impact impact = impactOf(stream.replicas(), held.size());
             losses.add(new LossEntry(
                     stream.id().account(),
                     stream.id().name(),

@@ -235,7 +235,7 @@ public abstract class AbstractScenarioPlanner {
         if (outsidePreferredSite > 0 && hasPreferredPeerInAnyCase) {
             steps.streams()
                     .moveLeader(stream, preferred)
-                    .addWithReason("The stream's placement prefers this site for its leader.");
+                    .addWithReason("The topology sets this site as the preferred one for the stream's leader.");
         }
     }
 

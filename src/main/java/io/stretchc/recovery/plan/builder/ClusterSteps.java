@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.builder;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;

@@ -30,7 +30,7 @@ public final class LossReport {
 
     private static String describeMinority(StreamAssessment stream) {
         return Messages.format(
-                "Messages acknowledged after sequence %s may be lost. %s/%s replicas left: %s, with %s.",
+                "Messages acknowledged after sequence %s may be lost. Only %s of %s replicas survived, on %s. The stream keeps %s.",
                 stream.lastSequence(),
                 stream.holders().size(),
                 stream.groupSize(),

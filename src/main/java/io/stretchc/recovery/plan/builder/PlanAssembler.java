@@ -182,7 +182,7 @@ final class PlanAssembler {
         if (!preferred.isEmpty() && preferred.size() < holders.size()) {
             streamSteps
                     .moveLeader(StreamId.of(stream), preferred)
-                    .addWithReason("The stream's placement prefers this site for its leader.");
+                    .addWithReason("The topology sets this site as the preferred one for the stream's leader.");
         }
     }
 

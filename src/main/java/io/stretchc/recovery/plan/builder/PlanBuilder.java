@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.PlanningContext;
 
 /**
@@ -19,9 +20,9 @@ public final class PlanBuilder {
     PlanBuilder(PlanningContext context) {
         projected = new ProjectedState(context);
         sequence = new StepSequence(projected);
-        var commands = new CliCommands(context.cluster(), context.version());
+        var commands = new CliCommands(context.cluster());
         cluster = new ClusterSteps(context, sequence, projected, commands);
-        servers = new ServerSteps(context, sequence, projected, commands);
+        servers = new ServerSteps(context, sequence, projected);
         streams = new StreamSteps(context, sequence, projected, commands);
     }
 

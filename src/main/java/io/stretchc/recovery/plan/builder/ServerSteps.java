@@ -7,6 +7,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.HostInstructions;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Condition;
@@ -50,13 +51,13 @@ public final class ServerSteps {
     private final PlanningContext context;
     private final StepSequence sequence;
     private final ProjectedState projected;
-    private final CliCommands commands;
+    private final HostInstructions instructions;
 
-    ServerSteps(PlanningContext context, StepSequence sequence, ProjectedState projected, CliCommands commands) {
+    ServerSteps(PlanningContext context, StepSequence sequence, ProjectedState projected) {
         this.context = context;
         this.sequence = sequence;
         this.projected = projected;
-        this.commands = commands;
+        this.instructions = HostInstructions.forPlan(context.cluster(), context.version());
     }
 
     /**
@@ -71,28 +72,11 @@ public final class ServerSteps {
         String undo = context.isMetaMember(server)
                 ? "stop the server"
                 : "remove the server from the meta group, then stop it";
-        String instruction = Messages.format(
-                """
-                in site %s, as %s: %sstart `nats-server -c %s`, where OUT is the output directory of `stretchc
-                compile` or `stretchc arbiter`; its store directory is %s%s""",
-                model.declaredSite(),
-                server,
-                commands.secretsInstruction(),
-                commands.configFile(model),
-                model.storeDir(),
-                describeStore(model, store));
         return sequence.draft("start-" + server, action)
                 .ensures(model.votes() ? new JetStreamEnabled(self) : new Running(self))
                 .ensures(readiness == Readiness.CURRENT_MEMBER ? List.of(new MetaCurrent(self)) : List.of())
                 .safe(undo)
-                .manually(instruction);
-    }
-
-    private static String describeStore(ServerModel model, Store store) {
-        if (store == Store.KEPT) {
-            return ", which must keep its existing data";
-        }
-        return model.role() == Role.SERVER ? ", which must be empty: move any existing data elsewhere" : "";
+                .manually(instructions.start(model, action));
     }
 
     /** Stops a server that is no longer a member of the meta group. */
@@ -136,7 +120,7 @@ public final class ServerSteps {
                 %s is used""", action.from(), action.to());
         String instruction = Messages.format("""
                 %s: stop nats-server in lame duck mode (`nats-server --signal ldm`), wait for it to exit, then
-                start nats-server %s with the same configuration and store%s""", CliCommands.describeHost(model), action.to(), featureFlag);
+                start nats-server %s with the same configuration and store%s""", HostInstructions.describeHost(model), action.to(), featureFlag);
         return sequence.draft("upgrade-" + server + "-" + action.to(), action)
                 .requires(conditionsBeforeRestart(server, otherServers))
                 .ensures(new RunsVersion(server, action.to()))
@@ -167,8 +151,7 @@ public final class ServerSteps {
                                     : configReloaded)
                     .ensures(conditionsAfterRestart(server))
                     .disruptive(undo)
-                    .manually(
-                            describeConfiguring(model, action, "restart nats-server with SIGTERM, keeping its store"));
+                    .manually(instructions.configure(model, action));
         }
         return step.requires(
                         isInMetaGroup(server)
@@ -176,16 +159,7 @@ public final class ServerSteps {
                                 : List.of(new Running(self)))
                 .ensures(configReloaded)
                 .safe(undo)
-                .manually(describeConfiguring(model, action, commands.reloadInstruction(server)));
-    }
-
-    private String describeConfiguring(ServerModel model, ConfigureServer action, String activation) {
-        String tagsLine = Tag.areEquivalent(action.tags(), model.tags())
-                ? ""
-                : ", with the line " + CliCommands.serverTagsLine(action.tags());
-        return Messages.format("""
-                %s: deploy %s, where OUT is the output directory of `stretchc compile`, as its configuration%s,
-                together with the files that it includes; check it with `nats-server -t -c FILE`; then %s""", CliCommands.describeHost(model), commands.configFile(model), tagsLine, activation);
+                .manually(instructions.configure(model, action));
     }
 
     private boolean isInMetaGroup(ServerName server) {
@@ -206,26 +180,28 @@ public final class ServerSteps {
 
     /** Replaces all tags of a server, by a reload. No replica moves because of that. */
     public StepDraft retag(ServerModel model, List<String> tags, String undo) {
-        String location = CliCommands.describeHost(model) + ": in " + commands.configFile(model)
-                + ", or the deployed copy of that file,";
-        return retag("retag-" + model.name(), model.name(), tags, location).safe(undo);
+        var action = new RetagServer(model.name(), tags);
+        return retag("retag-" + model.name(), action)
+                .manually(instructions.retag(model, action))
+                .safe(undo);
     }
 
     /** Adds a step that keeps new replicas away from a server. The topology need not declare the server. */
     public void addCordon(ServerName server) {
         List<String> tags = Lists.concat(context.tagsOf(server), List.of(Tag.NO_STREAMS));
-        retag("close-" + server, server, tags, "on the host of " + server + ": in its configuration,")
+        var action = new RetagServer(server, tags);
+        retag("close-" + server, action)
+                .manually(instructions.retagOnHost(action))
                 .safe("remove the tag")
                 .addWithReason("The tag " + Messages.quote(Tag.NO_STREAMS)
                         + " keeps new replicas off this server. Existing replicas stay.");
     }
 
-    private StepDraft retag(String stepId, ServerName server, List<String> tags, String location) {
-        projected.recordServerTags(server, tags);
-        return sequence.draft(stepId, new RetagServer(server, tags))
+    private StepDraft retag(String stepId, RetagServer action) {
+        ServerName server = action.server();
+        projected.recordServerTags(server, action.tags());
+        return sequence.draft(stepId, action)
                 .requires(new MetaLeaderElected(), new JetStreamEnabled(List.of(server)))
-                .ensures(new ServerTagged(server, tags))
-                .manually(location + " set " + CliCommands.serverTagsLine(tags) + ", then "
-                        + commands.reloadInstruction(server));
+                .ensures(new ServerTagged(server, action.tags()));
     }
 }

@@ -27,6 +27,7 @@ public final class StepDraft {
     private Risk risk = Risk.SAFE;
     private @Nullable String undo = "nothing to undo";
     private ByHand manualInstructions = new ByHand("");
+    private @Nullable String previousValue;
 
     StepDraft(StepSequence sequence, String baseId, Action action) {
         this.sequence = sequence;
@@ -52,6 +53,12 @@ public final class StepDraft {
 
     StepDraft ensures(List<Condition> conditions) {
         postconditions.addAll(conditions);
+        return this;
+    }
+
+    /** Records the value that the step replaces, for the summary of the plan. */
+    StepDraft replaces(String value) {
+        previousValue = value;
         return this;
     }
 
@@ -100,7 +107,8 @@ public final class StepDraft {
                 risk,
                 undo,
                 manualInstructions,
-                reason));
+                reason,
+                previousValue));
     }
 
     private static List<Condition> withoutEmpty(List<Condition> conditions) {

@@ -11,6 +11,7 @@ import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -96,6 +97,7 @@ public final class StreamSteps {
                 .requires(involveAndRequireItsData(stream, null))
                 .requires(oldValueIfRequired(new StreamTagged(stream.id(), projected.configuredTags(stream))))
                 .ensures(new StreamTagged(stream.id(), tags))
+                .replaces(NameLists.joinOrNone(projected.configuredTags(stream)))
                 .disruptive("restore the previous placement");
         projected.recordMove(stream, tags);
         ManualUpdate update = manualUpdate(stream);
@@ -125,6 +127,7 @@ public final class StreamSteps {
                 .requires(involveAndRequireItsData(stream, null))
                 .requires(oldValueIfRequired(new StreamScaled(stream.id(), oldReplicas)))
                 .ensures(new StreamScaled(stream.id(), replicas))
+                .replaces(String.valueOf(oldReplicas))
                 .disruptive("scale the stream back to " + oldReplicas);
         projected.recordScaling(stream, replicas);
         String waitAdvice = "";
@@ -232,8 +235,8 @@ public final class StreamSteps {
     private StepDraft await(StreamAssessment stream, int deadPeersLeft) {
         projected.recordInvolvement(stream);
         int replicas = projected.replicas(stream);
-        String expectation =
-                describeReplicas(replicas, deadPeersLeft) + ", last sequence " + stream.lastSequence() + " or later";
+        String expectation = describeReplicas(replicas, deadPeersLeft)
+                + (stream.lastSequence() == 0 ? "" : ", last sequence " + stream.lastSequence() + " or later");
         return draft("await", new AwaitStream(stream.id(), replicas, deadPeersLeft))
                 .timeout(ReplicationTimeout.forStreamSize(stream.bytes()))
                 .manually(expectation, commands.forStream(stream.id(), "info"));

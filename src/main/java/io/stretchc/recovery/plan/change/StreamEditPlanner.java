@@ -126,7 +126,9 @@ final class StreamEditPlanner {
         long messages = stream.state().maxOverReplicas(StreamState.Replica::messages);
         long bytes = stream.bytes();
         var reason = new StringJoiner(" ");
-        reason.add(details.stream().map(SettingChange::describe).collect(Collectors.joining(", ", "Changes ", ".")));
+        reason.add(details.stream()
+                .map(SettingChange::describe)
+                .collect(Collectors.joining(", ", "In the topology, ", ".")));
 
         List<SettingChange> deleting = details.stream()
                 .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))

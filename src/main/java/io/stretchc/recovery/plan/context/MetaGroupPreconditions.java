@@ -89,7 +89,7 @@ final class MetaGroupPreconditions {
         List<SiteName> name = List.of(site.name());
         if (context.declaredVoters(site).stream().noneMatch(context::isPeerOfAnyGroup)) {
             return "The site was declared lost. Rebuild it first: "
-                    + SuggestedCommands.rebuild(context, "restore --site", name) + ".";
+                    + SuggestedCommands.rebuild(context, "--rebuild", name) + ".";
         }
         String ifTemporary = context.hasQuorum()
                 ? "Start its servers"
@@ -112,7 +112,7 @@ final class MetaGroupPreconditions {
             return List.of();
         }
         String remedy = context.snapshot().meta().now().leader() != null
-                ? "Remove the stale peers first: `stretchc plan purge TOPOLOGY`."
+                ? "Remove the stale peers first: `stretchc plan --remove-stale-peers TOPOLOGY`."
                 : "List every permanently lost server that had joined the cluster: `stretchc plan --lost"
                         + " NAME,NAME TOPOLOGY`. If the topology changed recently, use its previous revision (`git"
                         + " show REV:FILE`).";

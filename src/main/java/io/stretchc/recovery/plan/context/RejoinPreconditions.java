@@ -54,7 +54,7 @@ final class RejoinPreconditions {
                 %s [is not a peer|are not peers] of the meta group. All other servers must be peers before a
                 site can rejoin.
 
-                Rejoin [it|them] first: %s.""", removed, SuggestedCommands.plan("readmit", removed)));
+                Rejoin [it|them] first: %s.""", removed, SuggestedCommands.plan("--rejoin", removed)));
     }
 
     /** A server that was removed while it ran still replies, but holds nothing until it is a member again. */
@@ -66,7 +66,7 @@ final class RejoinPreconditions {
             return List.of();
         }
         String remedy = purpose == Purpose.FALLBACK
-                ? "Rejoin the meta group first: " + SuggestedCommands.plan("readmit", removed) + "."
+                ? "Rejoin the meta group first: " + SuggestedCommands.plan("--rejoin", removed) + "."
                 : "Stop the server, and increase `replacements` of its site so that it can rejoin under a"
                         + " new name.";
         return List.of(Refusal.of(Reason.REMOVED_WHILE_RUNNING, """
@@ -95,7 +95,7 @@ final class RejoinPreconditions {
                     standbys.stream().map(context::failureScopeOf).distinct().toList();
             reason = Reason.TECHNIQUE;
             remedy = "Keep the lost servers stopped, and rebuild their site: "
-                    + SuggestedCommands.rebuild(context, "restore --site", sites) + ".";
+                    + SuggestedCommands.rebuild(context, "--rebuild", sites) + ".";
         }
         return List.of(Refusal.of(reason, """
                 A failover is still active. Standby servers are running: %s.
@@ -138,8 +138,7 @@ final class RejoinPreconditions {
         if (returningServers.withoutReplacement().isEmpty()) {
             return List.of();
         }
-        String alternative =
-                SuggestedCommands.rebuild(context, "restore --same-names --site", List.of(context.failureScope()));
+        String alternative = SuggestedCommands.planForSite("--same-names --rebuild", context);
         return List.of(Refusal.of(Reason.STANDBYS_MISSING, """
                 No replacement is declared for %s. A removed server needs one to rejoin under a new name.
 
@@ -203,12 +202,12 @@ final class RejoinPreconditions {
         if (removed.size() == returning.size()) {
             cause = "The site was declared lost";
             remedy = "Keep the old servers stopped, and rebuild the site: "
-                    + SuggestedCommands.rebuild(context, "restore --site", List.of(context.failureScope()));
+                    + SuggestedCommands.rebuild(context, "--rebuild", List.of(context.failureScope()));
         } else if (returning.stream().noneMatch(context::isReachable)) {
             remedy = "Keep the site stopped, and complete the failover: "
                     + SuggestedCommands.planForSite("--lost", context);
         } else {
-            remedy = "Rejoin the removed servers: " + SuggestedCommands.plan("readmit", removed);
+            remedy = "Rejoin the removed servers: " + SuggestedCommands.plan("--rejoin", removed);
         }
         return List.of(Refusal.of(Reason.NOT_READY_TO_REJOIN, """
                 %s [was|were] removed from the meta group. %s.

@@ -15,23 +15,22 @@ public final class SuggestedCommands {
     private SuggestedCommands() {}
 
     /**
-     * Formats {@code stretchc plan} with its arguments and the names of servers or sites, in backticks, for the remedy
-     * of {@link Refusal#of}.
+     * Formats {@code stretchc plan} in backticks, for the remedy of {@link Refusal#of}.
+     *
+     * @param arguments options, the last of which takes the names of servers or sites as its value
      */
     public static String plan(String arguments, Collection<?> names) {
-        String quotedNames = names.stream()
-                .map(name -> " " + ShellWord.quote(name.toString()))
-                .collect(Collectors.joining());
-        return "`" + PLAN_COMMAND + arguments + quotedNames + " TOPOLOGY`";
+        String value = names.stream().map(Object::toString).collect(Collectors.joining(","));
+        return "`" + PLAN_COMMAND + arguments + " " + ShellWord.quote(value) + " TOPOLOGY`";
     }
 
     /**
      * Formats the command that rebuilds a site after a failover. Plain {@code plan} selects that scenario, unless a peer
-     * of the meta group is unreachable: it then asks about that peer first, and the subcommand is needed.
+     * of the meta group is unreachable: it then asks about that peer first, and the options are needed.
      */
-    static String rebuild(PlanningContext context, String subcommand, Collection<?> sites) {
+    static String rebuild(PlanningContext context, String options, Collection<?> sites) {
         boolean allPeersAreUp = context.filterUnreachable(context.metaMembers()).isEmpty();
-        return allPeersAreUp ? "`" + PLAN_COMMAND + "TOPOLOGY`" : plan(subcommand, sites);
+        return allPeersAreUp ? "`" + PLAN_COMMAND + "TOPOLOGY`" : plan(options, sites);
     }
 
     /** Formats {@code stretchc plan} with its arguments and the site that the plan is about. */

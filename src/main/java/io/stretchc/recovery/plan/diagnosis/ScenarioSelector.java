@@ -1,7 +1,5 @@
 package io.stretchc.recovery.plan.diagnosis;
 
-import static io.stretchc.recovery.steps.Trait.WAITS;
-
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -11,7 +9,6 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation;
@@ -74,7 +71,6 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioSelector {
 
     private static final String TOPOLOGY_DIFFERS = "The cluster differs from the topology.";
-    private static final Set<String> CHECKING_STEPS = Set.of("census", "verify");
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), /* undo= */ false);
 
     private record Row(DecisionRule rule, BooleanSupplier condition, Supplier<Optional<Recommendation>> action) {}
@@ -411,19 +407,7 @@ public final class ScenarioSelector {
             return Optional.of(
                     new Proposal("When the maintenance is over, return the drained servers to service.", planned));
         }
-        return Optional.of(new Proposal(TOPOLOGY_DIFFERS + describeChanges(planned.plan()), planned));
-    }
-
-    private static String describeChanges(Plan plan) {
-        List<String> titles = plan.steps().stream()
-                .filter(step -> !step.action().is(WAITS)
-                        && !CHECKING_STEPS.contains(step.id().text()))
-                .map(step -> Messages.sanitizeSentence(step.action().title()))
-                .toList();
-        if (titles.isEmpty()) {
-            return "";
-        }
-        return " First change: " + titles.get(0) + ".";
+        return Optional.of(new Proposal(TOPOLOGY_DIFFERS, planned));
     }
 
     private Recommendation upgrade() {

@@ -4,6 +4,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -41,6 +42,8 @@ import java.util.stream.Stream;
  * </ol>
  */
 abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
+    private static final int MAX_LISTED_STORES = 8;
+
     protected final ReturningServers returningServers;
 
     private final Map<StreamAssessment, Goal> goals = new LinkedHashMap<>();
@@ -244,14 +247,16 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         List<String> stores = servers.stream()
                 .flatMap(server -> context.model(server).stream())
                 .filter(ServerModel::isDeclared)
-                .map(model -> model.host() + ":" + model.storeDir())
+                .map(model -> Messages.quote(model.storeDir()) + " on " + Messages.sanitize(model.host()))
                 .toList();
         if (!stores.isEmpty()) {
-            findings.warn(WarningKind.OLD_STORES_MAY_HOLD_MESSAGES, """
-                The old stores may have the last messages acknowledged before the outage, which no other server
-                has. Back them up first: %s. This plan starts the servers with empty stores: your
-                `lifecycle.set_aside` command moves the old ones away, or else you must. `stretchc salvage`
-                extracts messages from a store backup.""", stores);
+            findings.warn(
+                    WarningKind.OLD_STORES_MAY_HOLD_MESSAGES,
+                    """
+                Back up the old stores before you apply this plan: %s. They may have the last messages acknowledged
+                before the outage, which `stretchc salvage` can extract. The servers must start with empty stores, so
+                move the old ones away, unless `lifecycle` has a `set_aside` command that does it.""",
+                    Messages.joinAbbreviated(stores, MAX_LISTED_STORES, MAX_LISTED_STORES));
         }
     }
 

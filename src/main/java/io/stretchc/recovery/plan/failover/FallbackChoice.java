@@ -80,7 +80,8 @@ final class FallbackChoice {
         }
         if (stream.hasUnnamedPeer()) {
             return waitBecause(
-                    stream, "it has a peer with an unknown name. Remove that peer with `stretchc plan purge`.");
+                    stream,
+                    "it has a peer with an unknown name. Remove that peer with `stretchc plan --remove-stale-peers`.");
         }
         List<ServerName> deadCandidates = findDeadCandidates(stream);
         List<ServerName> successors = findSuccessors(stream);

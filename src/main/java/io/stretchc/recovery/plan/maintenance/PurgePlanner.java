@@ -98,7 +98,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                 No other reachable server has a replica.
 
                 Rejoin them with their data: %s. Alternatively, back up the stream and delete it.""",
-                    SuggestedCommands.plan("readmit --keep-stores", stream.holders()));
+                    SuggestedCommands.plan("--keep-stores --rejoin", stream.holders()));
         } else if (candidates < stream.replicas()) {
             refuseForStream(stream, Reason.TOO_FEW_SERVERS, """
                 Its placement has too few servers to replace them: it needs %s, and has %s (503/10075).

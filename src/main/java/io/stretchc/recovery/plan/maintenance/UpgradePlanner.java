@@ -189,8 +189,8 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                     topologyFile);
         }
         String flagAdvice = usesFeatureFlag
-                ? " Then remove the feature flag with another rolling restart: `stretchc plan converge" + " --restart "
-                        + topologyFile + "`."
+                ? " Then remove the feature flag with another rolling restart: `stretchc plan --restart " + topologyFile
+                        + "`."
                 : "";
         findings.warn(WarningKind.TOPOLOGY_UPDATE_NEEDED, """
                 After this plan, set `server_version: %s` in the topology and compile it.%s""", target, flagAdvice);

@@ -135,7 +135,7 @@ class FallbackPlanTest {
                         r -> assertThat(r.reasons()).anySatisfy(one -> {
                             assertThat(one.reason()).isEqualTo(Refusal.Reason.REMOVED_WHILE_RUNNING);
                             assertThat(one.problem()).contains("`us_2`");
-                            assertThat(one.remedy()).contains("stretchc plan readmit us_2");
+                            assertThat(one.remedy()).contains("stretchc plan --rejoin us_2");
                         }));
     }
 

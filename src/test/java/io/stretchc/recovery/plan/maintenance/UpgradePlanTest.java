@@ -120,7 +120,7 @@ class UpgradePlanTest {
                 .allSatisfy(
                         a -> assertThat(((UpgradeServer) a).usesFeatureFlag()).isTrue());
         assertThat(direct.warnings())
-                .anySatisfy(w -> assertThat(w).contains("`stretchc plan converge --restart topology.yaml`"));
+                .anySatisfy(w -> assertThat(w).contains("`stretchc plan --restart topology.yaml`"));
         assertThat(Simulator.prove(start, direct).violations()).isEmpty();
     }
 

@@ -1,0 +1,95 @@
+package io.stretchc.recovery.manual;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Formats the {@code nats} CLI commands with which an operator performs steps manually. */
+public final class CliCommands {
+    private final ClusterModel cluster;
+    private final Map<String, String> contextByAccount = new HashMap<>();
+
+    public CliCommands(ClusterModel cluster) {
+        this.cluster = cluster;
+        for (var account : cluster.access().accounts()) {
+            account.users().stream()
+                    .flatMap(user -> Stream.ofNullable(user.context()))
+                    .findFirst()
+                    .ifPresent(context ->
+                            contextByAccount.putIfAbsent(account.name().text(), context.name()));
+        }
+    }
+
+    public String jetStreamReport() {
+        return inSystemAccount("server report jetstream --sort=name");
+    }
+
+    /** Formats a command for the system account. The subcommand is used as it is; each argument is quoted. */
+    public String inSystemAccount(String subcommand, String... arguments) {
+        return format("nats " + subcommand, List.of(arguments), systemAccount());
+    }
+
+    String systemContext() {
+        return contextOf(systemAccount());
+    }
+
+    private String systemAccount() {
+        return cluster.access().systemAccountName().orElse("SYS");
+    }
+
+    public String forStream(StreamId stream, String subcommand) {
+        return forStream(stream, subcommand, List.of());
+    }
+
+    public String forStream(StreamId stream, String subcommand, List<String> options) {
+        return inAccount(stream.account(), subcommand, options, stream.name());
+    }
+
+    /** Formats a {@code nats stream} command. An operand that looks like an option is preceded by two dashes. */
+    public String inAccount(String account, String subcommand, List<String> options, String operand) {
+        String separator = operand.startsWith("-") ? " -- " : " ";
+        return format("nats stream " + subcommand, options, account) + separator + ShellWord.quote(operand);
+    }
+
+    /** Servers accept a peer id instead of a name from 2.12.6 on. */
+    public String removeStreamPeer(StreamId stream, String peerNameOrId) {
+        return "nats stream cluster peer-remove -f "
+                + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), peerNameOrId);
+    }
+
+    /**
+     * Creates a stream by a raw request, because the CLI has no options for some settings. {@code nats request} expands
+     * Go templates in the subject and the body unless it is told not to.
+     */
+    public String createStream(StreamId stream, String config) {
+        String subject = "$JS.API.STREAM.CREATE." + stream.name();
+        boolean looksLikeTemplate = subject.contains("{{") || config.contains("{{");
+        String command = looksLikeTemplate ? "nats request --no-templates " : "nats request ";
+        return command + ShellWord.joinQuoted(contextOption(stream.account()), subject, config);
+    }
+
+    public static List<String> tagOptions(List<String> tags) {
+        return tags.stream().map(tag -> "--tag=" + tag).toList();
+    }
+
+    private String format(String command, List<String> arguments, String account) {
+        Stream<String> words = Stream.concat(arguments.stream(), Stream.of(contextOption(account)));
+        return command + " " + ShellWord.joinQuoted(words.toArray(String[]::new));
+    }
+
+    private String contextOption(String account) {
+        return "--context=" + contextOf(account);
+    }
+
+    /**
+     * Returns the CLI context of an account. If the topology names none, the account's name is used: should no such
+     * context exist, the CLI fails instead of using another account.
+     */
+    private String contextOf(String account) {
+        return contextByAccount.getOrDefault(account, account);
+    }
+}

@@ -1,0 +1,33 @@
+package io.stretchc.recovery.plan;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
+
+/**
+ * A setting that differs between the previous configuration and the new one, for the summary of a plan. Unlike an
+ * {@link ObservedConfiguration}, it is no precondition. Its values are formatted, and contain no secret.
+ *
+ * @param servers the servers that have this change; empty for a change of the accounts, which all servers share
+ * @param before the old value, or the removed items of a list; empty if there is none
+ * @param after the new value, or the added items of a list; empty if there is none
+ */
+public record ConfigurationChange(
+        @JsonProperty("servers") @Stored(optional = true) List<ServerName> servers,
+        @JsonProperty("setting") String setting,
+        @JsonProperty("change") SettingChange.How how,
+        @JsonProperty("before") @Stored(optional = true) String before,
+        @JsonProperty("after") @Stored(optional = true) String after) {
+
+    public static ConfigurationChange of(List<ServerName> servers, SettingChange change) {
+        return new ConfigurationChange(
+                servers,
+                change.name(),
+                change.how(),
+                Messages.sanitizeSentence(change.formatValue(change.before())),
+                Messages.sanitizeSentence(change.formatValue(change.after())));
+    }
+}
