@@ -27,6 +27,7 @@
     <its.forks>2</its.forks>
     <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads. -->
     <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
+    <unit-tests.jvm>${tests.jvm}</unit-tests.jvm>
     <!-- Measuring coverage slows the unit tests down, so only -Pall does it. JaCoCo then sets argLine to its agent. -->
     <jacoco.skip>true</jacoco.skip>
     <argLine/>
@@ -313,7 +314,7 @@
           <runOrder>random</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>2</forkCount>
-          <argLine>@{argLine} ${tests.jvm}</argLine>
+          <argLine>@{argLine} ${unit-tests.jvm}</argLine>
           <!-- mvn -B verify -Pall runs these as well -->
           <excludedGroups>${tests.excluded}</excludedGroups>
           <systemPropertyVariables>
@@ -443,6 +444,8 @@
         <tests.excluded></tests.excluded>
         <its.excluded></its.excluded>
         <jacoco.skip>false</jacoco.skip>
+        <!-- The exhaustive tests run long enough for the optimising compiler to pay off. -->
+        <unit-tests.jvm>-XX:+UseSerialGC</unit-tests.jvm>
       </properties>
       <build>
         <plugins>

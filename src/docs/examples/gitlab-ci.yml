@@ -1,8 +1,9 @@
 # GitLab CI pipeline for stretchc. Include this file, set TOPOLOGY, and use an image with stretchc, bash, git, curl, jq
-# and ssh. Create these CI/CD variables, each with the environment scope on the left:
-#   review        STRETCHC_TOKEN, a project access token with the scope `api`, for the merge request comment
-#   production*   the password variables of the topology
-#   production    SSH_KEY and SSH_KNOWN_HOSTS, as variables of type file, for the `lifecycle` commands
+# and ssh. Create these CI/CD variables:
+#   Environment scope        Variables
+#   review                   STRETCHC_TOKEN, a project access token with the scope `api`, for the merge request comment
+#   production* (wildcard)   the password variables of the topology
+#   production               SSH_KEY and SSH_KNOWN_HOSTS, as variables of type file, for the `lifecycle` commands
 # Allow job tokens to push to the repository: apply records the applied revision under refs/stretchc.
 # Turn on "Pipelines must succeed", so that an unacknowledged critical change cannot be merged.
 variables:

@@ -96,7 +96,7 @@ final class DriftCommand extends AbstractCommand {
         if (advice.isPresent()) {
             console.say(advice.get());
         } else if (diff.hasDifferences() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
-            console.say("To correct the drift, run: stretchc plan " + clusterArguments);
+            console.say("To plan the correction, run: stretchc plan " + clusterArguments + " -o plan.yaml");
         }
         return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
     }

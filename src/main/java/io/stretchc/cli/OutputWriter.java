@@ -122,7 +122,7 @@ record OutputWriter(Console console, OutputOptions options) {
             warnAboutKeptFiles(job);
         }
         if (anyFileDiffers) {
-            console.say(options.directory
+            console.say("The directory " + Messages.quote(options.directory)
                     + (settingsDiffer
                             ? " is out of date"
                             : " has up-to-date settings; only comments or documentation differ")

@@ -76,7 +76,7 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
     public Verdict verdict(String setting, String change, @Nullable ServerVersion version) {
         List<String> results = findResults(setting, change);
         if (results == null) {
-            return Verdict.restart("it is not known to be reloadable");
+            return Verdict.restart("needs a restart, because no reload of it has been tested");
         }
         var versionsByResult = new HashMap<String, StringJoiner>();
         for (int column = 0; column < versions.size(); column++) {
@@ -90,12 +90,13 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
             return Verdict.restart("a reload crashes " + versionsByResult.get(CRASH));
         }
         if (versionsByResult.containsKey(RESTART)) {
-            return Verdict.restart(versionsByResult.get(RESTART) + " cannot reload it, so a restart is required");
+            return Verdict.restart("needs a restart on " + versionsByResult.get(RESTART));
         }
         if (versionsByResult.containsKey(RELOAD)) {
             return Verdict.reload(versionsByResult.get(RELOAD) + " can reload it");
         }
-        return Verdict.restart("it is not known to be reloadable on " + Objects.requireNonNull(version));
+        return Verdict.restart(
+                "needs a restart, because no reload of it has been tested on " + Objects.requireNonNull(version));
     }
 
     /** Returns whether the table has results for this change of a setting, or for any change of it. */

@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
 
 /** The texts that the renderers of a {@link TopologyDiff} share. Values that users chose are in backticks. */
 final class DiffDescriptions {
+    /** Says in which direction the differences from a live cluster are described. */
+    static final String DRIFT_LEGEND =
+            "This is what applying the topology would change. Old values are those of the live cluster.";
+
     private static final int MAX_LISTED = 6;
     private static final int MAX_COMMAND_LENGTH = 1000;
     private static final String NOT_SET = "not set";
@@ -162,6 +166,10 @@ final class DiffDescriptions {
                     .map(DiffDescriptions::describeSetting)
                     .distinct()
                     .forEach(reasons::add);
+            server.settings().stream()
+                    .filter(setting -> setting.verdict().isReloadable())
+                    .map(DiffDescriptions::describeSetting)
+                    .forEach(reasons::add);
         } else if (server.effect() == Effect.RELOAD && !accountSettings.isEmpty()) {
             reasons.add("account settings change");
         }
@@ -178,8 +186,8 @@ final class DiffDescriptions {
         return diff.changedStandbys() == 0
                 ? Optional.empty()
                 : Optional.of(Messages.format("""
-                %s standby [configuration changes|configurations change]. Arbiters, stand-ins and replacements run only
-                after a failure, so this needs no restart.""", diff.changedStandbys()));
+                The configuration of %s standby [server|servers] also changes. Standby servers run only after a
+                failure, so they need no restart.""", diff.changedStandbys()));
     }
 
     /** Describes the changed settings of accounts, without those that {@link #permissionCells} shows with values. */
@@ -187,6 +195,10 @@ final class DiffDescriptions {
         return accounts.settingsBesidesPermissions().stream()
                 .map(SettingChange::describe)
                 .toList();
+    }
+
+    private static String describeUnset(PermissionChange change) {
+        return change.isAllowList() ? NOT_SET + " (no limit from this rule)" : NOT_SET;
     }
 
     /** Returns a row for each changed permission: whom it applies to, the rule, and its old and new value. */
@@ -201,8 +213,8 @@ final class DiffDescriptions {
                 rows.add(List.of(
                         user + Messages.quote(change.account()) + cluster,
                         Messages.quote(change.rule()),
-                        change.before().isEmpty() ? NOT_SET : change.describeBefore(Messages::quoteAll),
-                        change.after().isEmpty() ? NOT_SET : change.describeAfter(Messages::quoteAll)));
+                        change.before().isEmpty() ? describeUnset(change) : change.describeBefore(Messages::quoteAll),
+                        change.after().isEmpty() ? describeUnset(change) : change.describeAfter(Messages::quoteAll)));
             }
         }
         return rows;

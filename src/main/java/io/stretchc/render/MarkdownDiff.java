@@ -11,7 +11,6 @@ import io.stretchc.render.SurvivalChange.Scope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -45,8 +44,9 @@ public final class MarkdownDiff {
             case LIVE_CLUSTER -> "Drift of cluster " + cluster;
             case OTHER_TOPOLOGY -> "Changes to cluster " + cluster;
         };
+        String legend = baseline == DiffBaseline.LIVE_CLUSTER ? paragraph(DiffDescriptions.DRIFT_LEGEND) : "";
         String body = diff.needsReview()
-                ? new MarkdownDiff(diff, review, topologyFile).renderChanges()
+                ? legend + new MarkdownDiff(diff, review, topologyFile).renderChanges()
                 : "\n" + DiffDescriptions.describeNoChange(baseline) + "\n"
                         + section("Warnings", renderList(diff.configurationProblems()));
         return limitLength("## " + title + "\n" + body);
@@ -55,9 +55,7 @@ public final class MarkdownDiff {
     private String renderChanges() {
         List<SurvivalChange> survival = SurvivalChange.findAll(diff);
         String singleLosses = renderSurvival(survival, Scope.SINGLE);
-        // Clients hardly notice a reload, so reloads are folded away.
-        String folded = renderServers(effect -> effect == Effect.RELOAD)
-                + DiffDescriptions.describeStandbys(diff)
+        String folded = DiffDescriptions.describeStandbys(diff)
                         .map(MarkdownDiff::paragraph)
                         .orElse("")
                 + renderSurvival(survival, Scope.SEVERAL_SERVERS);
@@ -68,7 +66,7 @@ public final class MarkdownDiff {
                 + section("Lifecycle", codeBlock("diff", DiffDescriptions.lifecycleLines(diff)))
                 + section("Permissions", renderPermissions())
                 + section("Accounts", renderAccounts())
-                + section("Servers", renderServers(effect -> effect != Effect.RELOAD))
+                + section("Servers", renderServers())
                 + section("Streams", renderStreams())
                 + section(
                         "Fault tolerance",
@@ -77,7 +75,7 @@ public final class MarkdownDiff {
                                 : singleLosses)
                 + section("Notes", renderWarnings(Warning.Severity.INFO))
                 + section("Checklist", diff.hasDifferences() ? renderChecklist() : "")
-                + fold("Reloads, standby servers and multiple failures", folded);
+                + fold("Standby servers and multiple failures", folded);
     }
 
     /** Findings that fail the review come first, so that truncation never hides one behind an acknowledged one. */
@@ -145,14 +143,12 @@ public final class MarkdownDiff {
         return renderTable(List.of("Cluster", "Change"), rows);
     }
 
-    private String renderServers(Predicate<Effect> isIncluded) {
+    private String renderServers() {
         var rows = new ArrayList<List<String>>();
         for (DiffDescriptions.ServerRow row : DiffDescriptions.serverRows(diff)) {
-            if (isIncluded.test(row.effect())) {
-                String servers = Markdown.escapeName(DiffDescriptions.listServers(row.servers()));
-                rows.addAll(DiffDescriptions.spread(
-                        List.of(servers, row.effect().title()), escapeSentences(row.reasons())));
-            }
+            String servers = Markdown.escapeName(DiffDescriptions.listServers(row.servers()));
+            rows.addAll(
+                    DiffDescriptions.spread(List.of(servers, row.effect().title()), escapeSentences(row.reasons())));
         }
         return renderTable(List.of("Servers", "Action", "Reason"), rows);
     }

@@ -68,9 +68,9 @@ final class PlanDescriptions {
             return "Messages that exceed the new stream limits are deleted immediately.";
         }
         if (streamChanges.stream().map(Step::action).anyMatch(PlanDescriptions::movesReplicaOrLeader)) {
-            return "None. Moving replicas or leaders deletes no messages.";
+            return "None. No step deletes a stored message.";
         }
-        return "None. No replica moves.";
+        return "None at the time of planning. No replica moves.";
     }
 
     /** An edit that deletes messages is irreversible, although its setting can be changed back. */

@@ -68,7 +68,7 @@ record SurvivalChange(Failure failure, String aspect, String before, String afte
                     new Key(failure, "meta group down"),
                     SurvivalDescriptions.describeShare(failures.metaStops(), failures));
             effects.put(
-                    new Key(failure, "a stream down"),
+                    new Key(failure, "a stream down or lost"),
                     SurvivalDescriptions.describeShare(failures.streamsStop(), failures));
             effects.put(
                     new Key(failure, "a stream lost"),

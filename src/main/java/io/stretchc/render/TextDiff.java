@@ -22,6 +22,9 @@ public final class TextDiff {
         }
         String version = diff.runningVersion() == null ? "" : " (nats-server " + diff.runningVersion() + ")";
         text.add("Cluster " + cluster + version + "\n" + DiffDescriptions.summarize(diff) + "\n");
+        if (baseline == DiffBaseline.LIVE_CLUSTER) {
+            text.add(DiffDescriptions.DRIFT_LEGEND + "\n");
+        }
         addFindings(text, diff, review, screen);
         if (!diff.lifecycle().isEmpty()) {
             text.add("\nLIFECYCLE\n" + String.join("\n", DiffDescriptions.lifecycleLines(diff)) + "\n");

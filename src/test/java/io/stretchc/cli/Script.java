@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  *   stdin F              use F as standard input of the next exec
  *   exists P, absent P   assert whether a file or directory exists
  *   cmp P F              assert that the file P equals the archive's file F
+ *   equal P Q            assert that the files P and Q have the same text
  *   files P F            assert that the sorted files below P are the lines of F
  *   save P, same P       record the contents and times of all files below P; assert that they are unchanged
  *   append P TEXT        add a line to a file

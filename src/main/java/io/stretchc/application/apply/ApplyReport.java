@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.application.session.Console;
@@ -46,20 +47,28 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         if (progress.isDone(step.id())) {
             return "done in an earlier run";
         }
-        boolean hasPostconditions = !step.after().isEmpty();
-        if (hasPostconditions && step.after().stream().allMatch(condition -> condition.holds(snapshot))) {
-            return "no change in the current state";
+        Optional<Condition> unmetPrecondition = findUnmet(step.before(), snapshot);
+        Optional<Condition> unmetPostcondition = findUnmet(step.after(), snapshot);
+        boolean showsResult = !step.after().isEmpty() && unmetPostcondition.isEmpty();
+        if (showsResult && step.action().is(WAITS)) {
+            return "passes now";
         }
-        Optional<Condition> unmet = step.before().stream()
-                .filter(condition -> !condition.holds(snapshot))
-                .findFirst();
-        if (unmet.isPresent()) {
-            return "waits until " + unmet.get().describe();
+        if (showsResult && !step.action().is(NEVER_SKIPPED)) {
+            return "already in this state; skipped unless an earlier step changes that";
         }
-        if (hasPostconditions && step.action().is(WAITS)) {
-            return "waits until " + step.after().get(0).describe();
+        if (unmetPrecondition.isPresent()) {
+            return "can start once " + unmetPrecondition.get().describe();
+        }
+        if (unmetPostcondition.isPresent() && step.action().is(WAITS)) {
+            return "waits until " + unmetPostcondition.get().describe();
         }
         return "ready";
+    }
+
+    private static Optional<Condition> findUnmet(List<Condition> conditions, ClusterSnapshot snapshot) {
+        return conditions.stream()
+                .filter(condition -> !condition.holds(snapshot))
+                .findFirst();
     }
 
     /** Prints that all steps are done, and the invariants that are still violated. */

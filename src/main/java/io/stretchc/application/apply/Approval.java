@@ -84,7 +84,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
 
                     To confirm that the servers of site `%s` are down and fenced, type its name.""", site),
                         Messages.format("""
-                    site `%s` has not been declared lost
+                    the failover needs your confirmation that site `%s` is down
 
                     stretchc cannot tell a site that is down from one that is partitioned. Failing over from a
                     running site causes split-brain.

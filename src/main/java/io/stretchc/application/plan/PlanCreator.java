@@ -257,7 +257,7 @@ public final class PlanCreator {
         Optional<String> advice = topology.findVersionAdvice(input.snapshot(), commandArguments());
         if (advice.isPresent() && result instanceof PlanResult.NothingToDo) {
             return new PlanResult.NothingToDo(
-                    "Configurations and streams match the topology, but the nats-server version does not. "
+                    "Configurations and streams match the topology. Only the nats-server version differs. "
                             + advice.get());
         }
         advice.ifPresent(text -> console.say("This plan does not change the nats-server version. " + text));

@@ -72,13 +72,14 @@ public enum DestructiveChange {
             "jetstream.store_dir",
             EnumSet.allOf(How.class),
             AffectedServers.NEEDED_FOR_QUORUM,
-            "Streams with a single replica on {} would lose all their messages.",
+            "Any single-replica stream on {} would lose all its messages.",
             """
-            `store_dir` changes to an empty directory. Streams with three replicas catch up from their peers; those
-            with one restart empty, and accept writes without any error.""",
+            `store_dir` changes, and the existing data is not moved. Replicated streams catch up from their peers.
+            Single-replica streams come back empty and accept writes, so clients see no error.""",
             """
-            Scale these streams up first with `nats stream edit --replicas=3`. Or change one server at a time
-            manually: stop it, move the directory, and start it with its compiled configuration."""),
+            To keep their messages, scale the single-replica streams to three replicas in a separate, earlier change.
+            Alternatively, change one server at a time manually:
+            stop it, move the directory, and start it with its compiled configuration."""),
 
     /** The storage limit of a server falls below its usage. */
     LIMIT(

@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.function.Function;
@@ -18,6 +19,12 @@ public record PermissionChange(
         @JsonProperty("before") List<String> before,
         @JsonProperty("after") List<String> after) {
     private static final int MAX_LISTED = 6;
+
+    /** Returns whether the rule lists the only allowed subjects, so that removing it widens the access. */
+    @JsonIgnore
+    public boolean isAllowList() {
+        return rule.endsWith(".allow");
+    }
 
     /** Lists the old values with the given formatter; empty if the rule was not set. */
     public String describeBefore(Function<List<String>, String> formatter) {

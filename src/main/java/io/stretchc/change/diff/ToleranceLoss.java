@@ -70,7 +70,10 @@ public record ToleranceLoss(Failure failure, GroupOutcome before, GroupOutcome a
     }
 
     private String describeHarm() {
-        String harm = after == GroupOutcome.LOST ? "can now destroy all replicas" : "can now cause a loss of quorum";
-        return harm + (before == GroupOutcome.SURVIVES ? " (before: no outage)" : " (before: a replica survived)");
+        if (after != GroupOutcome.LOST) {
+            return "can now cause a loss of quorum; before this change, it caused no outage";
+        }
+        return "can now destroy all replicas; before this change, "
+                + (before == GroupOutcome.SURVIVES ? "it caused no outage" : "it cost the quorum but left a replica");
     }
 }

@@ -43,11 +43,8 @@ record ImpactText(StatusInputs inputs) {
         }
         if (rejecting == 0 && unknown == 0) {
             return total == 1
-                    ? "The only stream accepts writes."
+                    ? "1 of 1 stream accepts writes."
                     : "All streams accept writes (" + total + " of " + total + ").";
-        }
-        if (total == 1) {
-            return rejecting == 1 ? "The only stream rejects writes." : "The only stream may reject writes.";
         }
         String all = Messages.formatCount(total, "stream");
         var sentences = new ArrayList<String>();

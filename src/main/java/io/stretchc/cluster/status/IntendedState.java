@@ -56,8 +56,8 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
         List<Problem> intended = problems.stream().filter(this::explains).toList();
         var sentences = new ArrayList<String>();
         if (!standIns.isEmpty()) {
-            sentences.add("Empty stand-ins vote in the meta group for "
-                    + phrase(standIns).text() + ".");
+            sentences.add(
+                    "Stand-ins have taken the place of " + phrase(standIns).text() + " in the meta group.");
         }
         List<ServerName> removed =
                 lost.stream().filter(server -> !standIns.contains(server)).toList();

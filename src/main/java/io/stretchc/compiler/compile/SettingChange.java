@@ -46,13 +46,13 @@ public record SettingChange(
         return value;
     }
 
-    /** Describes the change, as in {@code `max_payload` is set to `2MB`}. */
+    /** Describes the change, as in {@code `max_payload` becomes `2MB`}. */
     public String describe() {
         String setting = Messages.quote(name);
         String oldValue = quoted(formatValue(before));
         String newValue = quoted(formatValue(after));
         return switch (how) {
-            case ADDED -> setting + (newValue.isEmpty() ? " is added" : " is set to " + newValue);
+            case ADDED -> setting + (newValue.isEmpty() ? " is added" : " becomes " + newValue);
             case REMOVED -> setting + " is removed" + (oldValue.isEmpty() ? "" : " (was " + oldValue + ")");
             case RAISED, LOWERED, CHANGED -> setting + describeModification(oldValue, newValue);
         };

@@ -52,7 +52,7 @@ public record LabDriver(
                 }
                 lab.start(List.of(server));
             }
-            return acted("Started", action.server(), action.blank() ? " with an empty store" : "");
+            return acted("Started", action.role(), action.server(), action.blank() ? " with an empty store" : "");
         });
     }
 
@@ -60,7 +60,7 @@ public record LabDriver(
     public Outcome stop(StopServer action) {
         return withServer(action.server(), action.role(), (lab, server) -> {
             Processes.kill(List.of(server));
-            return acted("Stopped", action.server(), "");
+            return acted("Stopped", action.role(), action.server(), "");
         });
     }
 
@@ -84,6 +84,12 @@ public record LabDriver(
             lab.start(List.of(lab.changeVersion(server, action.to(), binary)));
             return acted("Restarted", action.server(), " with nats-server " + action.to());
         });
+    }
+
+    private static Outcome acted(String verb, Role role, ServerName server, String detail) {
+        return role == Role.STAND_IN
+                ? new Outcome.Acted(verb + " the stand-in for " + Messages.quote(server) + detail + ".")
+                : acted(verb, server, detail);
     }
 
     private static Outcome acted(String verb, ServerName server, String detail) {

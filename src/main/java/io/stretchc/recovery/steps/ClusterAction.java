@@ -144,7 +144,7 @@ public sealed interface ClusterAction extends Action {
     record AwaitMembers(@JsonProperty("servers") List<ServerName> awaitedMembers) implements ClusterAction {
         @Override
         public String title() {
-            return "Wait until " + awaitedMembers.size() + " servers are current peers of the meta group";
+            return "Wait until the servers have joined the meta group and caught up";
         }
 
         @Override

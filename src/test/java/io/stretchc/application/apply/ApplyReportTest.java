@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.run.SimulatedCluster;
+import io.stretchc.recovery.simulate.SnapshotProjection;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamAction.EditStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,6 +45,23 @@ class ApplyReportTest {
         report.printFinished(progress, List.of("IV203 a replica is behind"));
 
         new GoldenFile(Path.of("src/test/golden/executor/report.txt")).assertMatches(shown.toString());
+    }
+
+    /** The postconditions of an edit are about the health of its stream, so they hold before it too. */
+    @Test
+    void aDryRunReportsAStreamEditAsReady() {
+        PlannedScenario converge = PlannedScenario.of("converge", "2.12.15");
+        Step edit = converge.plan().steps().stream()
+                .filter(step -> step.action() instanceof EditStream)
+                .findFirst()
+                .orElseThrow();
+        ClusterSnapshot snapshot =
+                SnapshotProjection.of(converge.start(), converge.plan().cluster());
+        assertThat(edit.after()).isNotEmpty().allMatch(condition -> condition.holds(snapshot));
+
+        new ApplyReport(console(), OptionsFixture.defaults(), converge.plan()).printDryRun(snapshot, progress);
+
+        assertThat(shown.toString()).contains("[" + edit.id() + "]: ready");
     }
 
     @Test

@@ -43,6 +43,10 @@ class InterruptionTest {
         return plansOn(VERSIONS, (scenario, version) -> true);
     }
 
+    static Stream<Arguments> sampleOfPlans() {
+        return plansOn(VERSIONS, InterruptionTest::isInSample);
+    }
+
     private static Stream<Arguments> plansOn(List<String> versions, BiPredicate<String, String> selection) {
         return PlannedScenario.WORDS.stream()
                 .flatMap(scenario -> versions.stream()
@@ -202,6 +206,21 @@ class InterruptionTest {
     @Tag("exhaustive")
     @ParameterizedTest
     @MethodSource("plans")
+    void aPlanKilledAtAnyPointResumesAfterEachDelayOnEveryVersion(String scenario, String version) throws Exception {
+        var uninterrupted = SimulatedRun.of(scenario, version);
+        uninterrupted.runToEnd();
+
+        for (int point : uninterrupted.cluster().distinctKillPoints()) {
+            for (Duration resumeDelay : RESUME_DELAYS) {
+                assertResumesAfterKills(uninterrupted, List.of(point), resumeDelay);
+            }
+        }
+    }
+
+    /** The number of runs is quadratic in the length of a plan, so this test takes each kind of plan on one version. */
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @MethodSource("sampleOfPlans")
     void aPlanKilledAtAnyTwoPointsResumesToTheSameEnd(String scenario, String version) throws Exception {
         var uninterrupted = SimulatedRun.of(scenario, version);
         uninterrupted.runToEnd();
@@ -209,7 +228,7 @@ class InterruptionTest {
         for (int first : uninterrupted.cluster().distinctKillPoints()) {
             for (Duration resumeDelay : RESUME_DELAYS) {
                 SimulatedRun run = killAt(uninterrupted, List.of(first), resumeDelay);
-                assertSameEnd(uninterrupted, run, "cut off at " + first);
+                assertSameEnd(uninterrupted, run, "killed at " + first);
                 for (int second : run.cluster().distinctKillPoints()) {
                     assertResumesAfterKills(uninterrupted, List.of(first, second), resumeDelay);
                 }
@@ -240,7 +259,7 @@ class InterruptionTest {
         assertSameEnd(
                 uninterrupted,
                 killAt(uninterrupted, points, resumeDelay),
-                "cut off at " + points + ", applied again after " + resumeDelay);
+                "killed at " + points + ", applied again after " + resumeDelay);
     }
 
     private static SimulatedRun killAt(SimulatedRun uninterrupted, List<Integer> points, Duration resumeDelay)

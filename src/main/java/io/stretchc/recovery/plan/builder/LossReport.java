@@ -105,8 +105,8 @@ public final class LossReport {
         String amount = isUpperBound ? "up to " + deleted : String.valueOf(deleted);
         String caveat = isUpperBound ? " (the exact number cannot be determined in advance)" : "";
         String reason = Messages.format("""
-                Changing %s deletes %s of the %s currently stored%s. Messages that arrive before `apply` may
-                also be deleted.""", settings, amount, Messages.formatCount(messages, "message"), caveat);
+                Changing %s deletes %s of the %s currently stored%s. This count excludes messages that are published
+                between now and `apply`, which may also be deleted.""", settings, amount, Messages.formatCount(messages, "message"), caveat);
         return new LossEntry(
                 stream.account(),
                 stream.name(),

@@ -433,8 +433,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private String describeStrategy() {
-        String approach = "All servers are up and all streams are fully replicated. Servers change one at a time;"
-                + " streams may change in parallel.";
+        String approach = "Servers change one at a time; streams may change in parallel.";
         if (change.settings().isEmpty()) {
             return approach;
         }

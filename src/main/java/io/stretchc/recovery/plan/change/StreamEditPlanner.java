@@ -126,9 +126,7 @@ final class StreamEditPlanner {
         long messages = stream.state().maxOverReplicas(StreamState.Replica::messages);
         long bytes = stream.bytes();
         var reason = new StringJoiner(" ");
-        reason.add(details.stream()
-                .map(SettingChange::describe)
-                .collect(Collectors.joining(", ", "In the topology, ", ".")));
+        reason.add(details.stream().map(SettingChange::describe).collect(Collectors.joining(", ", "", ".")));
 
         List<SettingChange> deleting = details.stream()
                 .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))
@@ -139,7 +137,7 @@ final class StreamEditPlanner {
             reason.add(loss.reason());
             findings.warn(
                     WarningKind.MESSAGES_DELETED,
-                    "Stream `%s` immediately deletes the messages that its new settings do not retain. To"
+                    "Applying this plan deletes the messages of stream `%s` that its new settings do not retain. To"
                             + " be able to restore them, run `stretchc backup` first.",
                     stream.id());
         }

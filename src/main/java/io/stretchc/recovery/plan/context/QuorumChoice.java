@@ -181,7 +181,8 @@ public record QuorumChoice(
             return chosen(
                     Technique.STAND_INS, standIns, Messages.format("""
                 The quorum is restored with %s [stand-in|stand-ins]: an empty standby server takes the name of
-                each lost peer. nats-server %s counts their votes only if every peer votes.%s""", lostMembers.size(), version, newNamesRemark));
+                each lost peer. On nats-server %s, empty servers help to elect a leader only while all peers
+                are up, so every stand-in must start.%s""", lostMembers.size(), version, newNamesRemark));
         }
 
         private Optional<ServerModel> findStandIn(ServerName lostMember) {

@@ -73,7 +73,7 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
             return "Find out whether " + unreachable.with("will return with its data.", "will return with their data.");
         }
         return "Confirm that " + unreachable.with("is", "are")
-                + " down, not partitioned. Failing over from running servers causes split-brain.";
+                + " down, not partitioned. If the servers are still running, a failover causes split-brain.";
     }
 
     private NextStep stepIfTemporary() {
@@ -88,8 +88,8 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
                 && planned.plan().strategy().technique() == null;
         String instruction = needsMachines
                 ? "When the machines are back, let " + name + " rejoin:"
-                : "Restore only the meta group until " + unreachable().with("returns.", "return.")
-                        + " Streams without quorum still reject writes:";
+                : "Restore the meta quorum now. Streams without quorum reject writes until "
+                        + unreachable().with("returns:", "return:");
         return stepFor(
                 question.ifAway(),
                 NextStep.run(NextStep.Kind.PLAN_AWAY, instruction, command("--unavailable", "plan.yaml")));

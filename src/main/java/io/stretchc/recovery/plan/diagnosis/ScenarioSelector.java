@@ -361,8 +361,8 @@ public final class ScenarioSelector {
     private Recommendation proposeRestoreOrReadmit(List<ServerName> removed) {
         String reason = Messages.format(
                 """
-                Fail back when the machines of %s are available again. Until then, keep the old servers stopped:
-                their stores may hold messages that exist nowhere else.""", ServerPhrase.of(context.input().topology(), removed).text());
+                Fail back when the machines of %s are available again. Do not start the old servers yourself, and
+                keep their stores, which may hold messages that exist nowhere else.""", ServerPhrase.of(context.input().topology(), removed).text());
         List<SiteName> removedSites = diagnosis.sitesCoveredBy(removed);
         var candidates = new ArrayList<Scenario>();
         for (SiteName site : removed.stream()

@@ -69,12 +69,14 @@ public final class RestorePlanner extends StreamFailbackPlanner {
 
     @Override
     protected void addScenarioWarnings() {
-        String standInNote = returningServers.standIns().isEmpty() ? "" : " Stand-ins have also taken over old names.";
+        String cause = returningServers.standIns().isEmpty()
+                ? "the meta group rejects names that it has removed"
+                : "stand-ins use their names now, and this plan removes those names from the meta group";
         findings.warn(
                 WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
-                "Do not start the old %s again: the meta group rejects removed names.%s",
+                "Do not start the old %s again: %s.",
                 returningServers.formerNames(),
-                standInNote);
+                cause);
         warnAboutOldStores(returningServers.formerNames());
 
         findings.addWarning(

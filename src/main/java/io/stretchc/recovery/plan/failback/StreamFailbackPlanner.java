@@ -254,8 +254,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                     WarningKind.OLD_STORES_MAY_HOLD_MESSAGES,
                     """
                 Back up the old stores before you apply this plan: %s. They may have the last messages acknowledged
-                before the outage, which `stretchc salvage` can extract. The servers must start with empty stores, so
-                move the old ones away, unless `lifecycle` has a `set_aside` command that does it.""",
+                before the outage, which `stretchc salvage` can extract. This plan needs empty store
+                directories on those hosts: move the old ones aside, or let a `lifecycle.set_aside` command do it.""",
                     Messages.joinAbbreviated(stores, MAX_LISTED_STORES, MAX_LISTED_STORES));
         }
     }

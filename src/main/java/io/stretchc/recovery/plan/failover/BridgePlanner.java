@@ -31,8 +31,8 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
     protected void decide() {
         if (quorumChoice.uses(Technique.STAND_INS)) {
             findings.refuse(Reason.TECHNIQUE, """
-                nats-server %s does not support a temporary failover. It needs stand-ins, which cannot run at
-                the same time as the returning servers.
+                nats-server %s does not support a temporary failover. This version restores the quorum only with
+                    stand-ins, which take the names of the unreachable servers. Those servers could then not rejoin.
 
                 Wait for the outage to end. If the loss is permanent, run %s.""", context.version(), SuggestedCommands.planForSite("--lost", context));
         }

@@ -44,14 +44,14 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private static final List<PlanWarning> STAND_IN_WARNINGS = List.of(
             new PlanWarning(
                     WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY,
-                    "Streams that had all replicas on the lost servers come back EMPTY and accept writes,"
-                            + " including undeclared streams that this plan cannot detect. Check their message counts"
-                            + " afterwards, and restore them from a backup."),
+                    "If a stream had all its replicas on the lost servers, it comes back EMPTY and accepts writes."
+                            + " This plan can detect that only for declared streams, so check the message counts of the"
+                            + " others afterwards, and restore empty ones from a backup."),
             new PlanWarning(
                     WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
-                    "Do not start a lost server: its stand-in has the same name. Do not stop a surviving"
-                            + " server until its streams are fully replicated: the empty stand-ins could elect a leader"
-                            + " and discard its data."));
+                    "Do not start a lost server: its stand-in has the same name. Keep the surviving servers running"
+                            + " until their streams are fully replicated. Otherwise an empty stand-in could become a stream"
+                            + " leader, and erase the last replica."));
 
     private final RecoveryOrder order;
     private final StreamRecoveryDecisions decisions;
