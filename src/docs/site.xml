@@ -45,6 +45,7 @@
     <menu name="Reference">
       <item name="Command reference" href="reference/commands.html"/>
       <item name="Topology reference" href="reference/topology.html"/>
+      <item name="Safety checks" href="reference/safety-checks.html"/>
       <item name="nats-server versions" href="reference/releases.html"/>
       <item name="Changelog" href="CHANGELOG.html"/>
     </menu>

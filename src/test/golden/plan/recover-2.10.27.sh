@@ -1,11 +1,11 @@
 #!/bin/sh
 # Fail over from site us (permanently lost)
-# plan sha256:e7c7b30356b58a6d6e585fa0d146aa96845c0b3c2c8a0c29a256d5351d473027
+# plan sha256:53333efacb7e9d26ebe159e7fd636c1c83fe2b5fb5f046320912ca90178ea6b5
 # Warning: Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable.
 # Warning: Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan.
 SYSTEM=--context=admin
 CLUSTER=STRETCH
-[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-e7c7b30356b5.progress
+[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-53333efacb7e.progress
 set -u
 
 fail() { printf 'Error: %s\n' "$1" >&2; exit 5; }
@@ -345,7 +345,7 @@ if begin await-leader 'Wait for the election of a meta leader'; then
   finish await-leader
 fi
 
-# move-APP-foo: The stream has no quorum (1/3 replicas). Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently.
+# move-APP-foo: The stream has no quorum (1/3 replicas). The stream moves before the lost peers are removed, because on nats-server 2.14 and earlier the other order can block it permanently.
 if begin move-APP-foo 'Move stream APP/foo to placement dc:2'; then
   applied() { placed '"dc:2"' APP foo; }
   if ! applied; then
@@ -360,7 +360,7 @@ if begin move-APP-foo 'Move stream APP/foo to placement dc:2'; then
   finish move-APP-foo
 fi
 
-# move-APP-em2: The stream accepts writes, but its placement has too few servers for all replicas. Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently.
+# move-APP-em2: The stream accepts writes, but its placement has too few servers for all replicas. The stream moves before the lost peers are removed, because on nats-server 2.14 and earlier the other order can block it permanently.
 if begin move-APP-em2 'Move stream APP/em2 to placement dc:2'; then
   applied() { placed '"dc:2"' APP em2; }
   if ! applied; then

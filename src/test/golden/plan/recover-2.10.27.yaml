@@ -1,6 +1,6 @@
 # A plan of stretchc. Its id covers every line below: do not edit it, plan again.
 format: 2
-id: "sha256:e7c7b30356b58a6d6e585fa0d146aa96845c0b3c2c8a0c29a256d5351d473027"
+id: "sha256:53333efacb7e9d26ebe159e7fd636c1c83fe2b5fb5f046320912ca90178ea6b5"
 scenario:
   kind: recover
   site: us
@@ -30,7 +30,7 @@ losses:
       - emea_1
     messages: 5
     last_sequence: 5
-    why: "Messages acknowledged after sequence 5 may be lost. Only 1 of 3 replicas survived, on `emea_1`. The stream keeps 5 messages."
+    why: "If the lost servers acknowledged messages after sequence 5, those are lost. Only 1 of 3 replicas survived, on `emea_1`. The stream keeps 5 messages."
   -
     account: APP
     stream: em2
@@ -214,7 +214,7 @@ steps:
       commands:
         - "nats stream edit -f --tag=dc:2 --context=APP foo"
       expect: "if the request times out, repeat the command"
-    reason: "The stream has no quorum (1/3 replicas). Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently."
+    reason: "The stream has no quorum (1/3 replicas). The stream moves before the lost peers are removed, because on nats-server 2.14 and earlier the other order can block it permanently."
     previous_value: "ha:1"
   -
     id: move-APP-em2
@@ -247,7 +247,7 @@ steps:
       commands:
         - "nats stream edit -f --tag=dc:2 --metadata=stretchc.former_tags=ha:2 --metadata=stretchc.given_tags=dc:2 --context=APP em2"
       expect: "if the request times out, repeat the command"
-    reason: "The stream accepts writes, but its placement has too few servers for all replicas. Up to nats-server 2.14, it must move before the lost peers are removed, or it can be blocked permanently."
+    reason: "The stream accepts writes, but its placement has too few servers for all replicas. The stream moves before the lost peers are removed, because on nats-server 2.14 and earlier the other order can block it permanently."
     previous_value: "ha:2"
   -
     id: await-APP-foo

@@ -93,7 +93,7 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
             return Verdict.restart("needs a restart on " + versionsByResult.get(RESTART));
         }
         if (versionsByResult.containsKey(RELOAD)) {
-            return Verdict.reload(versionsByResult.get(RELOAD) + " can reload it");
+            return Verdict.reload("needs only a reload on " + versionsByResult.get(RELOAD));
         }
         return Verdict.restart(
                 "needs a restart, because no reload of it has been tested on " + Objects.requireNonNull(version));

@@ -170,8 +170,12 @@ final class DiffDescriptions {
                     .filter(setting -> setting.verdict().isReloadable())
                     .map(DiffDescriptions::describeSetting)
                     .forEach(reasons::add);
-        } else if (server.effect() == Effect.RELOAD && !accountSettings.isEmpty()) {
-            reasons.add("account settings change");
+        }
+        boolean deploysConfiguration = server.effect() == Effect.RELOAD || server.effect() == Effect.RESTART;
+        if (deploysConfiguration
+                && accountSettings.stream()
+                        .anyMatch(setting -> setting.verdict().isReloadable())) {
+            reasons.add("the accounts or permissions listed above change");
         }
         return truncate(reasons, MAX_LISTED, "setting");
     }
@@ -198,7 +202,7 @@ final class DiffDescriptions {
     }
 
     private static String describeUnset(PermissionChange change) {
-        return change.isAllowList() ? NOT_SET + " (no limit from this rule)" : NOT_SET;
+        return change.isAllowList() ? NOT_SET + " (allows every subject that is not denied)" : NOT_SET;
     }
 
     /** Returns a row for each changed permission: whom it applies to, the rule, and its old and new value. */
@@ -301,7 +305,7 @@ final class DiffDescriptions {
         }
         int newReplicas = streams.stream().mapToInt(StreamChange::copies).sum();
         if (newReplicas > 0) {
-            String count = Messages.formatCount(newReplicas, "new replica");
+            String count = Messages.formatCount(newReplicas, "replica") + " to copy";
             long bytes = streams.stream().mapToLong(StreamChange::bytes).sum();
             parts.add(first.observed() ? count + " (" + ByteSizes.format(bytes) + ")" : "up to " + count);
         }

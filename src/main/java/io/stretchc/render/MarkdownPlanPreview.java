@@ -64,8 +64,8 @@ final class MarkdownPlanPreview {
             case TOTAL_LOSS -> "All messages: no replica survives";
             case PARTIAL_LOSS -> "The latest messages: only a minority of the replicas survives";
             case LESS_REDUNDANT -> "Fault tolerance";
-            case UNAVAILABLE -> "None if the site rejoins";
-            case NONE -> "None: a quorum survives";
+            case UNAVAILABLE -> "Nothing, if the site rejoins";
+            case NONE -> "Nothing, because a quorum survives";
         };
         List<String> names = rows.stream()
                 .map(LossRow::name)

@@ -1,14 +1,21 @@
 package io.stretchc.render;
 
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.survival.GroupOutcome;
+import io.stretchc.change.survival.LossCase;
 import io.stretchc.change.survival.RaftGroup;
 import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SurvivalChange(Failure failure, String aspect, String before, String after) {
     private static final String ABSENT = "-";
+    private static final int MAX_NAMED_STREAMS = 2;
 
     /** The kinds of failure, which renderers give different prominence. */
     enum Scope {
@@ -53,8 +61,7 @@ record SurvivalChange(Failure failure, String aspect, String before, String afte
                     new Failure(SurvivalDescriptions.describeLoss(row.effect().loss()), Scope.SINGLE);
             effects.put(new Key(failure, "meta group"), SurvivalDescriptions.describeMetaGroup(row.effect(), table));
             effects.put(
-                    new Key(failure, "streams"),
-                    SurvivalDescriptions.describeImpact(row.effect(), RaftGroup.Kind.STREAM, table.streams()));
+                    new Key(failure, "streams"), describeStreams(row.effect().loss(), table));
             effects.put(new Key(failure, "recovery"), describeRecovery(row.recovery()));
         }
         for (String cluster : table.metaGroupSharedWith()) {
@@ -65,16 +72,35 @@ record SurvivalChange(Failure failure, String aspect, String before, String afte
             Scope scope = failures.count() == 1 ? Scope.SINGLE : Scope.SEVERAL_SERVERS;
             var failure = new Failure("any " + Messages.formatCount(failures.count(), "server"), scope);
             effects.put(
-                    new Key(failure, "meta group down"),
+                    new Key(failure, "the meta group is down"),
                     SurvivalDescriptions.describeShare(failures.metaStops(), failures));
             effects.put(
-                    new Key(failure, "a stream down or lost"),
+                    new Key(failure, "a stream is unavailable"),
                     SurvivalDescriptions.describeShare(failures.streamsStop(), failures));
             effects.put(
-                    new Key(failure, "a stream lost"),
+                    new Key(failure, "a stream loses its data"),
                     SurvivalDescriptions.describeShare(failures.streamsLost(), failures));
         }
         return effects;
+    }
+
+    /** Names the streams that the loss harms, because counts do not show which stream has which outcome. */
+    private static String describeStreams(LossCase loss, SurvivalTable table) {
+        var streamsByOutcome = new TreeMap<GroupOutcome, SortedSet<String>>();
+        table.breakingPoints().stream()
+                .flatMap(point -> point.groups().stream())
+                .filter(group -> group.kind() == RaftGroup.Kind.STREAM)
+                .forEach(group -> streamsByOutcome
+                        .computeIfAbsent(group.outcome(loss.servers()), outcome -> new TreeSet<>())
+                        .add(Messages.sanitize(StreamPath.of(group.account(), group.name()))));
+        streamsByOutcome.remove(GroupOutcome.SURVIVES);
+        if (streamsByOutcome.isEmpty()) {
+            return "all available";
+        }
+        return streamsByOutcome.entrySet().stream()
+                .map(entry -> entry.getKey().title() + ": "
+                        + Messages.joinAbbreviated(entry.getValue(), MAX_NAMED_STREAMS, MAX_NAMED_STREAMS))
+                .collect(Collectors.joining("; "));
     }
 
     /** Omits the number of steps: more streams take more steps, but that is not a different recovery. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SurvivalDescriptions {
     /** The header for {@link #failureRows}. */
     static final List<String> FAILURE_HEADER =
-            List.of("Loss of any", "Meta group down", "A stream down or lost", "A stream lost", "Worst case");
+            List.of("Loss of any", "Meta group down", "Stream unavailable", "Stream data lost", "Worst case");
 
     /** The header for {@link #groupRows}. */
     static final List<String> GROUP_HEADER = List.of("Raft group", "Peers", "Loses quorum on the loss of");

@@ -116,7 +116,8 @@ public record TextStatus(Screen screen, Layout layout) {
                     status.servers().stream().filter(ServerStatus::metaLeader).count();
             return claims > 1 ? claims + " leaders" : "no leader";
         }
-        return (status.meta().hasQuorum() ? "leader " : "stale leader ") + Messages.sanitize(leader.text());
+        String name = Messages.sanitize(leader.text());
+        return status.meta().hasQuorum() ? "leader " + name : "no quorum (" + name + " still claims to be the leader)";
     }
 
     /** Counts the streams that the table leaves out, by their condition. */

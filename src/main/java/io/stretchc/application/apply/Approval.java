@@ -36,7 +36,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
                     """
                     `--approve %s` does not match this plan
 
-                    The id of this plan is %s.
+                    The ID of this plan is %s.
 
                     Review the plan with %s, then pass `--approve %s`.""",
                     Messages.sanitize(options.approve()),

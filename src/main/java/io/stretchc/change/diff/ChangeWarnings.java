@@ -48,6 +48,7 @@ final class ChangeWarnings {
         }
         collector.checkAddresses(servers);
         collector.checkLimits(servers, accounts);
+        collector.checkPermissions(accounts);
         collector.checkStreams(streams, after.backbone().version());
         return collector.warnings;
     }
@@ -174,6 +175,17 @@ final class ChangeWarnings {
                 .toList();
         if (!readdressed.isEmpty()) {
             add(new WarningCause.AddressesChanged(readdressed));
+        }
+    }
+
+    private void checkPermissions(List<TopologyDiff.Accounts> accounts) {
+        List<String> changed = accounts.stream()
+                .flatMap(cluster -> cluster.permissions().stream())
+                .map(PermissionChange::account)
+                .distinct()
+                .toList();
+        if (!changed.isEmpty()) {
+            add(new WarningCause.PermissionsChanged(changed));
         }
     }
 

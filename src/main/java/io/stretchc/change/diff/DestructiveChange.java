@@ -72,12 +72,12 @@ public enum DestructiveChange {
             "jetstream.store_dir",
             EnumSet.allOf(How.class),
             AffectedServers.NEEDED_FOR_QUORUM,
-            "Any single-replica stream on {} would lose all its messages.",
+            "Changing `store_dir` on {} empties every stream there that has only one replica.",
             """
-            `store_dir` changes, and the existing data is not moved. Replicated streams catch up from their peers.
-            Single-replica streams come back empty and accept writes, so clients see no error.""",
+            This includes streams that the topology does not declare. They come back empty and accept writes, so
+            clients see no error. Replicated streams catch up from their peers.""",
             """
-            To keep their messages, scale the single-replica streams to three replicas in a separate, earlier change.
+            To keep the messages of a single-replica stream, scale it to three replicas in a separate, earlier change.
             Alternatively, change one server at a time manually:
             stop it, move the directory, and start it with its compiled configuration."""),
 

@@ -257,7 +257,7 @@ final class StreamComparison {
         String site = preferredSite(old, oldSpec);
         String newSite = preferredSite(after, stream);
         if (!site.equals(newSite)) {
-            changes.add(SettingChange.changed("preferred_site", site, newSite));
+            changes.add(SettingChange.ofValue("preferred_site", site, newSite));
         }
         return changes;
     }

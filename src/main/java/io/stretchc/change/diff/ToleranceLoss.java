@@ -71,9 +71,11 @@ public record ToleranceLoss(Failure failure, GroupOutcome before, GroupOutcome a
 
     private String describeHarm() {
         if (after != GroupOutcome.LOST) {
-            return "can now cause a loss of quorum; before this change, it caused no outage";
+            return "can now cause a loss of quorum. Before this change, the quorum would have survived";
         }
-        return "can now destroy all replicas; before this change, "
-                + (before == GroupOutcome.SURVIVES ? "it caused no outage" : "it cost the quorum but left a replica");
+        return "can now destroy all replicas. Before this change, "
+                + (before == GroupOutcome.SURVIVES
+                        ? "a quorum of them would have survived"
+                        : "at least one would have survived");
     }
 }

@@ -82,7 +82,10 @@ public record Warning(WarningCause cause) {
         FAULT_TOLERANCE,
         /** The commands that operate the servers change. */
         @JsonProperty("lifecycle")
-        LIFECYCLE;
+        LIFECYCLE,
+        /** Permissions, exports or imports change. */
+        @JsonProperty("permissions")
+        PERMISSIONS;
 
         /** Returns whether a warning of this kind means, by itself, that the cluster must change. */
         boolean isDifference() {

@@ -190,8 +190,8 @@ public sealed interface WarningCause {
         @Override
         public String describe() {
             return Messages.format("""
-                    Mirrors, sources and clients that use the old JetStream domain will lose access to the streams.
-                    The domain changes from %s to %s. Update them in the same maintenance window.""", quoteOrNone(before), quoteOrNone(after));
+                    Mirrors, sources and clients that use the old JetStream domain will lose access to the streams, so
+                    update them in the same maintenance window. The domain changes from %s to %s.""", quoteOrNone(before), quoteOrNone(after));
         }
     }
 
@@ -593,6 +593,21 @@ public sealed interface WarningCause {
             return Messages.format("""
                     `apply` will operate servers differently: %s [changes|change] under `lifecycle`. These commands
                     run with your production credentials, so review them like code.""", keys);
+        }
+    }
+
+    /** Permissions, exports or imports change in these accounts. */
+    record PermissionsChanged(List<String> accounts) implements WarningCause {
+        @Override
+        public Kind kind() {
+            return Kind.PERMISSIONS;
+        }
+
+        @Override
+        public String describe() {
+            return Messages.format("""
+                    Clients of %s can gain or lose access to subjects. Check the old and new permissions, and note
+                    that removing a rule usually widens the access.""", named("account", accounts));
         }
     }
 

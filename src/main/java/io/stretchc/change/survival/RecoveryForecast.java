@@ -68,7 +68,7 @@ public record RecoveryForecast(
             case ARBITER -> "an arbiter";
             case NEW_SERVERS -> "new servers";
             case STAND_INS -> "stand-ins";
-            case RESCUE -> "a lowered quorum";
+            case RESCUE -> "a rescue (META.RESCUE)";
         };
     }
 

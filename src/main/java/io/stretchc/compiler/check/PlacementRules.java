@@ -82,8 +82,8 @@ final class PlacementRules implements Rule {
             diagnostics.add(Code.PL116, path.child("name"), """
                     If site `%s` is lost, %s [stream|streams] can lose quorum: %s.
 
-                    Spread the replicas over three sites, so that no site holds a majority. With only two sites, add
-                    PL116 to `accept`.""", site.name(), withoutQuorum.size(), examples);
+                    Spread the replicas over three sites, so that no site holds a majority. With only two sites,
+                    add `{ code: PL116, reason: TEXT }` to the list `accept`.""", site.name(), withoutQuorum.size(), examples);
         }
     }
 

@@ -84,7 +84,7 @@ final class QuorumRules implements Rule {
                     Add JetStream servers.""", group, voters);
         } else if (voters % 2 == 0) {
             diagnostics.add(Code.QM101, path, """
-                    %s has %s peers and tolerates %s [failure|failures], no more than with %s peers.
+                    %s has an even number of peers: %s peers tolerate %s [failure|failures], as %s peers would.
 
                     Add a JetStream server, ideally in a third site, or remove one.""", group, voters, Quorum.faultTolerance(voters), voters - 1);
         }

@@ -31,6 +31,14 @@ public record SettingChange(
         return new SettingChange(name, name, How.CHANGED, before, after);
     }
 
+    /** Like {@link #changed}, for a setting that is not a list: an empty value means that it is not set. */
+    public static SettingChange ofValue(String name, String before, String after) {
+        if (before.isEmpty()) {
+            return new SettingChange(name, name, How.ADDED, before, after);
+        }
+        return new SettingChange(name, name, after.isEmpty() ? How.REMOVED : How.CHANGED, before, after);
+    }
+
     /** Formats the old or new value as a topology would: a size or duration in its largest exact unit. */
     public String formatValue(String value) {
         boolean number = NUMBER.matcher(value).matches();

@@ -85,7 +85,7 @@ public enum Code {
     PL113(WARNING, "Fallback can never be used"),
     PL114(ERROR, "Fallback has the same tags as its placement"),
     PL115(WARNING, "No fallback can replace a lost server"),
-    PL116(WARNING, "Streams can lose quorum with a site"),
+    PL116(WARNING, "Streams can lose quorum if a site fails"),
     ST101(ERROR, "Conflicting stream settings"),
     ST102(ERROR, "Invalid subject"),
     ST103(ERROR, "Overlapping stream subjects"),

@@ -104,8 +104,7 @@ final class ReloadVerifier {
         return last == null || action.restartedServer() != null
                 ? Optional.empty()
                 : last.difference.or(() -> describeIneffectiveReload().map(unused -> Messages.format("""
-                    The configuration of server `%s` did not change. Either it was already up to date, or the
-                    new file was deployed to the wrong path. To compare it, run `stretchc verify --config
-                    FILE`.""", serverName)));
+                    Server `%s` reports the same configuration as before the reload. That is expected if it was
+                        already up to date. Otherwise, check that the new file was deployed to the path that it reads.""", serverName)));
     }
 }

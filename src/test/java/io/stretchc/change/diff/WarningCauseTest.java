@@ -72,6 +72,7 @@ class WarningCauseTest {
                         List.of(new ToleranceLoss(site, GroupOutcome.SURVIVES, GroupOutcome.NO_QUORUM))),
                 new WarningCause.RecoveryLost(site.site(), "Obstacle."),
                 new WarningCause.LifecycleChanged(List.of("stop")),
+                new WarningCause.PermissionsChanged(List.of("APP")),
                 new WarningCause.ImmutableStreamSetting(newer, "storage", List.of("APP/foo")),
                 new WarningCause.NewFinding(
                         Diagnostic.of(Code.DU101, "t.yaml", Span.START, List.of(), "Message.\n\nFix.")),

@@ -30,7 +30,8 @@ public final class LossReport {
 
     private static String describeMinority(StreamAssessment stream) {
         return Messages.format(
-                "Messages acknowledged after sequence %s may be lost. Only %s of %s replicas survived, on %s. The stream keeps %s.",
+                "If the lost servers acknowledged messages after sequence %s, those are lost. Only %s of %s replicas"
+                        + " survived, on %s. The stream keeps %s.",
                 stream.lastSequence(),
                 stream.holders().size(),
                 stream.groupSize(),

@@ -253,9 +253,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             findings.warn(
                     WarningKind.OLD_STORES_MAY_HOLD_MESSAGES,
                     """
-                Back up the old stores before you apply this plan: %s. They may have the last messages acknowledged
-                before the outage, which `stretchc salvage` can extract. This plan needs empty store
-                directories on those hosts: move the old ones aside, or let a `lifecycle.set_aside` command do it.""",
+                Move the old stores aside and keep them before you apply this plan: %s. They may have the last
+                messages acknowledged before the outage, which `stretchc salvage` can extract. You can skip this if
+                `lifecycle` has a `set_aside` command, or if the cluster is a lab.""",
                     Messages.joinAbbreviated(stores, MAX_LISTED_STORES, MAX_LISTED_STORES));
         }
     }

@@ -249,8 +249,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private String explainMove(StreamAssessment stream) {
         String orderRemark = order == RecoveryOrder.REMOVALS_FIRST
                 ? " From nats-server 2.15, the move is accepted only after the lost peers are removed."
-                : " Up to nats-server 2.14, it must move before the lost peers are removed, or it can be"
-                        + " blocked permanently.";
+                : " The stream moves before the lost peers are removed, because on nats-server 2.14 and earlier the"
+                        + " other order can block it permanently.";
         if (stream.hasOnlyMinorityLeft()) {
             return "The stream has no quorum (" + stream.holders().size() + "/" + stream.groupSize() + " replicas)."
                     + orderRemark;
