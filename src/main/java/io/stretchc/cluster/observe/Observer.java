@@ -176,7 +176,7 @@ public final class Observer {
                 RaftGroupParser.assembleMetaGroup(reports, domain),
                 streams,
                 List.copyOf(gaps));
-        return new CatchUpProbe(system, timeouts).probe(snapshot);
+        return RestartedPeers.markUnconfirmed(new CatchUpProbe(system, timeouts).probe(snapshot));
     }
 
     private List<ServerReport> withoutStoppedServers(List<ServerReport> reports) {

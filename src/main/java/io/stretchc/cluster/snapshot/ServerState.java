@@ -11,6 +11,7 @@ import io.stretchc.platform.json.Stored;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,11 +75,16 @@ public record ServerState(
 
     /** Returns whether the server started less than a minute ago, and so may still be joining its Raft groups. */
     public boolean hasJustStarted() {
+        return uptime().filter(uptime -> uptime.toMinutes() == 0).isPresent();
+    }
+
+    /** Returns how long the process had run when it replied, by its own clock; empty if it did not report that. */
+    public Optional<Duration> uptime() {
         if (now.started() == null || now.links() == null) {
-            return false;
+            return Optional.empty();
         }
         OffsetDateTime serverTime = OffsetDateTime.parse(now.links().serverTime());
-        return Duration.between(OffsetDateTime.parse(now.started()), serverTime).toMinutes() == 0;
+        return Optional.of(Duration.between(OffsetDateTime.parse(now.started()), serverTime));
     }
 
     /**
