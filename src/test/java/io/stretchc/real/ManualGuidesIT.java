@@ -93,6 +93,33 @@ final class ManualGuidesIT {
     }
 
     @Test
+    void thePipelineCommandsDeployACommitAndRecordIt() throws Exception {
+        try (var reader = open("src/docs/pipelines.md")) {
+            reader.prepare(START_PRODUCTION + """
+                    git init -q --bare origin.git
+                    git init -q -b main
+                    git config user.name test
+                    git config user.email test@example.net
+                    git remote add origin origin.git
+                    git add prod.yaml
+                    git commit -qm 'Declare the cluster'
+                    git push -q origin main
+                    """);
+            reader.runUntil("stretchc diff");
+            reader.prepare("""
+                    git show main:prod.yaml | sed 's/placement: ha1 }/placement: ha1, description: new }/' > prod.yaml
+                    git commit -qam 'Describe the stream'
+                    stretchc compile prod.yaml
+                    touch description.txt
+                    """);
+            reader.runRemaining();
+            reader.prepare("""
+                    test "$(git -C origin.git rev-parse refs/stretchc/applied/prod-yaml)" = "$(git rev-parse HEAD)"
+                    """);
+        }
+    }
+
+    @Test
     void labsAndDrillsBehaveAsDocumented() throws Exception {
         try (var reader = open("src/docs/labs.md")) {
             reader.runUntil("--netns");
