@@ -202,7 +202,7 @@ final class DiffDescriptions {
     }
 
     private static String describeUnset(PermissionChange change) {
-        return change.isAllowList() ? NOT_SET + " (allows every subject that is not denied)" : NOT_SET;
+        return change.isAllowList() ? NOT_SET + " (no allow list)" : NOT_SET;
     }
 
     /** Returns a row for each changed permission: whom it applies to, the rule, and its old and new value. */

@@ -51,7 +51,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         Optional<Condition> unmetPostcondition = findUnmet(step.after(), snapshot);
         boolean showsResult = !step.after().isEmpty() && unmetPostcondition.isEmpty();
         if (showsResult && step.action().is(WAITS)) {
-            return "passed";
+            return "passes in the current state";
         }
         if (showsResult && !step.action().is(NEVER_SKIPPED)) {
             return "already in this state; skipped unless an earlier step changes that";

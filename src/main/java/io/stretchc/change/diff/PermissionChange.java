@@ -20,7 +20,7 @@ public record PermissionChange(
         @JsonProperty("after") List<String> after) {
     private static final int MAX_LISTED = 6;
 
-    /** Returns whether the rule lists the only allowed subjects, so that removing it widens the access. */
+    /** Returns whether the rule lists the only subjects that are allowed. */
     @JsonIgnore
     public boolean isAllowList() {
         return rule.endsWith(".allow");

@@ -250,7 +250,7 @@ public final class ChangePlanner {
         if (!absent.isEmpty()) {
             notices.add(Messages.format("""
                 %s will be added as [a new server with an empty store|new servers with empty stores]. If a
-                failover removed [it|them], do not apply this plan: use `--rebuild` instead.""", absent));
+                failover removed [it|them], do not apply this plan: use `stretchc plan --rebuild SITE` instead.""", absent));
         }
         noteManualStops(scope.filter(undeclaredServers()));
         return new Differences(comparison.servers(snapshot, target), List.of(), List.of(), List.of());
