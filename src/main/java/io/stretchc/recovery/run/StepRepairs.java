@@ -58,7 +58,7 @@ final class StepRepairs {
     /** Returns the rules that apply to the step, in the order of their priority. */
     List<RepairRule> rules() {
         var rules = new ArrayList<RepairRule>();
-        findServerToJoin().ifPresent(restart -> rules.add(new RestartServerRule(restart)));
+        findServersToJoin().forEach(restart -> rules.add(new RestartServerRule(restart)));
         rules.add(new ReplaceStalledLeaderRule());
         StreamId stream = step.action().stream();
         if (stream == null) {
@@ -78,20 +78,22 @@ final class StepRepairs {
     }
 
     /**
-     * Finds the server that must join the meta group for this step: its own, or the arbiter that is to bring a leader.
+     * Finds the servers that must join the meta group for this step: its own, or the arbiters that are to bring a
+     * leader. Each arbiter that joins raises the quorum, so any one that does not join blocks the others.
      */
-    private Optional<RestartServer> findServerToJoin() {
+    private List<RestartServer> findServersToJoin() {
         Action action = step.action();
         if (awaitsFirstMetaLeader()) {
             return session.plan().steps().stream()
                     .map(Step::action)
                     .filter(other -> other.role() == Role.ARBITER)
                     .flatMap(other -> Stream.ofNullable(other.startedServer()))
-                    .findFirst()
-                    .map(arbiter -> new RestartServer(arbiter, Role.ARBITER));
+                    .map(arbiter -> new RestartServer(arbiter, Role.ARBITER))
+                    .toList();
         }
-        return Optional.ofNullable(action.startedServer() != null ? action.startedServer() : action.restartedServer())
-                .map(server -> new RestartServer(server, Objects.requireNonNullElse(action.role(), Role.SERVER)));
+        return Stream.ofNullable(action.startedServer() != null ? action.startedServer() : action.restartedServer())
+                .map(server -> new RestartServer(server, Objects.requireNonNullElse(action.role(), Role.SERVER)))
+                .toList();
     }
 
     private boolean awaitsFirstMetaLeader() {
@@ -155,8 +157,10 @@ final class StepRepairs {
         }
 
         private Optional<Request> restartRequest(ClusterSnapshot snapshot) {
+            Call call = session.actionCalls(snapshot).driverCalls().restart(restart);
+            // A driver's call is normally the last of its step, but the restart of another arbiter may follow.
             return Optional.of(
-                    request(session.actionCalls(snapshot).driverCalls().restart(restart)));
+                    request(awaitsFirstMetaLeader() ? new Call(call.detail(), policy().delay(), call.making()) : call));
         }
     }
 

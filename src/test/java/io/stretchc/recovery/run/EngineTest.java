@@ -87,10 +87,12 @@ class EngineTest {
     }
 
     /** An arbiter of 2.10.27 that starts while the others are busy may not hear from them until it restarts. */
-    @Test
-    void anArbiterThatBringsNoMetaLeaderIsRestartedOnce() throws Exception {
-        var run = SimulatedRun.of("recover", "2.10.27");
-        run.cluster().snapshotFilter = seen -> run.cluster().calls().contains("restart emea_4")
+    @ParameterizedTest
+    @CsvSource({"2.10.27, emea_4, 1", "2.12.8, emea_5, 2"})
+    void arbitersAreRestartedOneAfterAnotherUntilThereIsAMetaLeader(String version, String stuck, int restarts)
+            throws Exception {
+        var run = SimulatedRun.of("recover", version);
+        run.cluster().snapshotFilter = seen -> run.cluster().calls().contains("restart " + stuck)
                 ? seen
                 : new ClusterSnapshot(
                         seen.cluster(),
@@ -103,7 +105,10 @@ class EngineTest {
         run.runToEnd();
 
         assertThat(run.violations()).isEmpty();
-        assertThat(run.cluster().calls()).containsOnlyOnce("restart emea_4");
+        assertThat(run.cluster().calls())
+                .filteredOn(call -> call.startsWith("restart "))
+                .hasSize(restarts)
+                .doesNotHaveDuplicates();
     }
 
     /** A removed server is added again. Nothing observable shows how long nats-server still rejects its name. */
