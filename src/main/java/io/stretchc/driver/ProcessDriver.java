@@ -10,6 +10,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -104,7 +105,8 @@ public record ProcessDriver(
     }
 
     /**
-     * Also stops a server that the topology no longer declares: the path of its configuration identifies the process.
+     * Also stops a server that the topology no longer declares, or that runs another version: the path of its
+     * configuration identifies the process.
      */
     @Override
     public Outcome stop(StopServer action) {
@@ -112,7 +114,7 @@ public record ProcessDriver(
                 ServerModel.undeclared(action.server(), action.role(), new SiteName(cluster.name()), "", "");
         return applyOperation(
                 findServer(action.server(), action.role()).orElseGet(() -> toLocalServer(undeclared)), server -> {
-                    boolean wasRunning = !Processes.kill(List.of(server)).isEmpty();
+                    boolean wasRunning = Processes.kill(server::isRunBy) > 0;
                     Optional.ofNullable(formerConfigurations.get(action.server()))
                             .ifPresent(text -> ServerFile.deleteIfUnedited(server.configuration(), text));
                     return new Outcome.Acted(
