@@ -2,6 +2,7 @@ package io.stretchc.nats;
 
 import io.nats.client.Options;
 import io.nats.client.impl.SocketDataPort;
+import io.stretchc.platform.tls.CertificateNames;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.cert.X509Certificate;

@@ -9,11 +9,12 @@ import java.util.Arrays;
 
 /** Reads a program's output to its end, so that the program never blocks, and keeps the last part. */
 final class OutputTail {
-    private static final int MAX_BYTES = 64 * 1024;
+    private final int maxBytes;
     private final Thread reader;
     private byte[] bytes = new byte[0];
 
-    OutputTail(InputStream stream) {
+    OutputTail(InputStream stream, int maxBytes) {
+        this.maxBytes = maxBytes;
         reader = Threads.start("process-output", () -> read(stream));
     }
 
@@ -31,7 +32,7 @@ final class OutputTail {
     }
 
     private synchronized void append(byte[] buffer, int length) {
-        int kept = Math.min(bytes.length, MAX_BYTES - length);
+        int kept = Math.min(bytes.length, maxBytes - length);
         byte[] next = Arrays.copyOfRange(bytes, bytes.length - kept, bytes.length + length);
         System.arraycopy(buffer, 0, next, kept, length);
         bytes = next;

@@ -2,7 +2,10 @@ package io.stretchc.platform.process;
 
 import io.stretchc.platform.process.ProcessResult.Ending;
 import io.stretchc.platform.system.ShutdownHook;
+import io.stretchc.platform.system.Threads;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,29 +15,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs external programs with an argument list, without a shell, with empty standard input, bounded output and a time
+ * Runs external programs with an argument list, without a shell, with bounded output and a time
  * limit. A program over its time limit is killed together with its descendants.
  */
 public record ProcessRunner(Map<String, String> environment) {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final int MAX_MESSAGE_BYTES = 64 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
+
     /** Runs a program in the root directory, with the environment of this process. */
     public static ProcessResult run(Duration timeout, String... command) {
         return new ProcessRunner(new ProcessBuilder().environment()).run(List.of(command), Path.of("/"), timeout);
     }
 
-    /** Runs a program, and waits until it exits or times out. */
+    /** Runs a program with empty standard input, and waits until it exits or times out. */
     public ProcessResult run(List<String> command, Path directory, Duration timeout) {
+        return run(command, directory, InputStream.nullInputStream(), MAX_MESSAGE_BYTES, timeout);
+    }
+
+    /** Sends a request to the standard input of a program, and keeps up to 16 MiB of its response. */
+    public ProcessResult exchange(List<String> command, InputStream request, Duration timeout) {
+        return run(command, Path.of("").toAbsolutePath(), request, MAX_RESPONSE_BYTES, timeout);
+    }
+
+    private ProcessResult run(
+            List<String> command, Path directory, InputStream input, int maxOutput, Duration timeout) {
         long startNanos = System.nanoTime();
-        ProcessResult result = startAndAwait(command, directory, timeout);
+        ProcessResult result = startAndAwait(command, directory, input, maxOutput, timeout);
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         // Only the program is logged: its arguments and its output may contain secrets.
         LOG.debug("{}: {} with code {} after {} ms", command.get(0), result.ending(), result.exitCode(), millis);
         return result;
     }
 
-    private ProcessResult startAndAwait(List<String> command, Path directory, Duration timeout) {
+    private ProcessResult startAndAwait(
+            List<String> command, Path directory, InputStream input, int maxOutput, Duration timeout) {
         var builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
@@ -46,23 +63,28 @@ public record ProcessRunner(Map<String, String> environment) {
         }
         var onExit = new ShutdownHook(() -> kill(process.toHandle()));
         try {
-            process.getOutputStream().close();
-            return await(process, timeout);
+            Threads.start("process-input", () -> send(input, process));
+            return await(process, maxOutput, timeout);
         } catch (InterruptedException e) {
             kill(process.toHandle());
             Thread.currentThread().interrupt();
             return new ProcessResult(Ending.TIMED_OUT, -1, "", "");
-        } catch (IOException e) {
-            kill(process.toHandle());
-            return new ProcessResult(Ending.NOT_STARTED, -1, "", osError(e));
         } finally {
             onExit.close();
         }
     }
 
-    private static ProcessResult await(Process process, Duration timeout) throws InterruptedException {
-        var out = new OutputTail(process.getInputStream());
-        var err = new OutputTail(process.getErrorStream());
+    private static void send(InputStream input, Process process) {
+        try (OutputStream standardInput = process.getOutputStream()) {
+            input.transferTo(standardInput);
+        } catch (IOException e) {
+            // The program ended without reading all of it, and its exit code says why.
+        }
+    }
+
+    private static ProcessResult await(Process process, int maxOutput, Duration timeout) throws InterruptedException {
+        var out = new OutputTail(process.getInputStream(), maxOutput);
+        var err = new OutputTail(process.getErrorStream(), MAX_MESSAGE_BYTES);
         boolean hasExited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (!hasExited) {
             kill(process.toHandle());

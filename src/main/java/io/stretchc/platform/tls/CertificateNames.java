@@ -1,4 +1,4 @@
-package io.stretchc.nats;
+package io.stretchc.platform.tls;
 
 import io.stretchc.platform.text.Messages;
 import java.net.InetAddress;
@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The subject alternative names of a certificate. The common name is ignored, as by the {@code nats} CLI. */
-record CertificateNames(List<String> hosts, List<String> addresses) {
+public record CertificateNames(List<String> hosts, List<String> addresses) {
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
     private static final int SAN_DNS_NAME = 2;
     private static final int SAN_IP_ADDRESS = 7;
 
-    static CertificateNames of(X509Certificate certificate) {
+    public static CertificateNames of(X509Certificate certificate) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             return new CertificateNames(namesOfType(names, SAN_DNS_NAME), namesOfType(names, SAN_IP_ADDRESS));
@@ -37,7 +37,7 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
     }
 
     /** Returns whether the certificate is valid for a host name or IP address. */
-    boolean matchesHost(String host) {
+    public boolean matchesHost(String host) {
         return IP_ADDRESS.matcher(host).matches()
                 ? addresses.stream().anyMatch(a -> normaliseAddress(a).equals(normaliseAddress(host)))
                 : hosts.stream().anyMatch(h -> matchesPattern(h, host));
@@ -61,7 +61,7 @@ record CertificateNames(List<String> hosts, List<String> addresses) {
     }
 
     /** Explains that the certificate matches none of the expected names: a clause, then the remedy as details. */
-    String describeMismatch(List<String> expected) {
+    public String describeMismatch(List<String> expected) {
         if (hosts.isEmpty() && addresses.isEmpty()) {
             return "the server certificate has no `subjectAltName`\n\nIssue a certificate that is valid for "
                     + Messages.quoteAll(expected) + ".";

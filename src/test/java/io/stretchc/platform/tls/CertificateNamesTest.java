@@ -1,4 +1,4 @@
-package io.stretchc.nats;
+package io.stretchc.platform.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
