@@ -99,8 +99,22 @@ final class BinaryCache {
         return "nats-server " + version + ": waiting for another process that is fetching it";
     }
 
+    /** Decides whether a file may enter the cache. */
+    interface Admission {
+        void check(Path file) throws BinarySourceException;
+    }
+
+    /** Returns the cache for binaries of another platform, which cannot run on this machine. */
+    BinaryCache forPlatform(String platform) {
+        return new BinaryCache(binaries.resolveSibling(platform));
+    }
+
     /** Copies a file into the cache, if it reports the wanted version. The caller must be inside {@link #withLock}. */
     Path install(ServerVersion version, Path file, VersionProbe probe) throws BinarySourceException, IOException {
+        return installIf(version, file, copy -> checkVersion(copy, version, probe));
+    }
+
+    Path installIf(ServerVersion version, Path file, Admission admission) throws BinarySourceException, IOException {
         Path binary = pathOf(version);
         Path temporary = Files.createTempFile(Objects.requireNonNull(binary.getParent()), ".nats-server-", ".tmp");
         try {
@@ -108,7 +122,7 @@ final class BinaryCache {
             if (Files.getFileStore(temporary).supportsFileAttributeView("posix")) {
                 Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
-            checkVersion(temporary, version, probe);
+            admission.check(temporary);
             String hash = FileHash.of(temporary);
             Files.deleteIfExists(checksumFile(binary));
             AtomicFile.replace(temporary, binary);

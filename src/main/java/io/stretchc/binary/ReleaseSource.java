@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * @param platform the name of this platform in the archives' names, such as {@code linux-amd64}
  */
 record ReleaseSource(URI releases, String platform, Map<String, String> environment) implements BinarySource {
-    private static final URI RELEASES = URI.create("https://github.com/nats-io/nats-server/releases/download/");
+    static final URI RELEASES = URI.create("https://github.com/nats-io/nats-server/releases/download/");
     private static final Duration CHECKSUMS_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(3);
     private static final long MAX_CHECKSUMS_BYTES = 256 * 1024;

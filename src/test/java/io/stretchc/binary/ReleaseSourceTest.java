@@ -2,6 +2,7 @@ package io.stretchc.binary;
 
 import static io.stretchc.binary.FailureAssertions.assertFailsWith;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.stretchc.language.topology.ServerVersion;
@@ -15,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -105,6 +107,39 @@ class ReleaseSourceTest {
 
     private Path archive() throws IOException {
         return archive(STEM + "/nats-server", "the program");
+    }
+
+    @Test
+    void binaryForAnotherArchitectureIsVerifiedAndCached() throws Exception {
+        String stem = "nats-server-v2.12.15-linux-s390x";
+        Path archive = archive(stem + "/nats-server", "the program");
+        publish(stem + ".tar.gz", archive);
+        var environment = Map.of(
+                "PATH", "/usr/bin:/bin", "STRETCHC_CACHE", work.resolve("cache").toString());
+        var binaries = new HostBinaries(environment, line -> {}, InstantSource.system(), null, base);
+        var version = new ServerVersion(2, 12, 15);
+
+        publishChecksums("0".repeat(64) + "  " + stem + ".tar.gz\n");
+        assertThatThrownBy(() -> binaries.find(version, "s390x")).isInstanceOf(BinaryException.class);
+
+        publishChecksums(FileHash.of(archive) + "  " + stem + ".tar.gz\n");
+        assertThat(binaries.find(version, "s390x")).hasContent("the program");
+
+        files.clear();
+        assertThat(binaries.find(version, "s390x"))
+                .startsWith(work.resolve("cache"))
+                .hasContent("the program");
+    }
+
+    @Test
+    void localDirectoryOfBinariesReplacesTheDownload() throws Exception {
+        Path unpacked = Files.createDirectories(work.resolve("nats-server-v2.12.15-linux-arm64"));
+        Path binary = Files.writeString(unpacked.resolve("nats-server"), "the program");
+        var binaries = new HostBinaries(Map.of(), line -> {}, InstantSource.system(), work, base);
+
+        assertThat(binaries.find(new ServerVersion(2, 12, 15), "aarch64")).isEqualTo(binary);
+        assertThatThrownBy(() -> binaries.find(new ServerVersion(2, 12, 15), "x86_64"))
+                .isInstanceOf(BinaryException.class);
     }
 
     @Test
