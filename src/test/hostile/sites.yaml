@@ -9,3 +9,4 @@ accounts:
   - name: ORDERS
     users: [{ user: otter, password: { env: OTTER_PASSWORD } }]
     mappings: [{ subject: map.site, to: map.north, site: north }]
+lifecycle: { kind: ssh, user: deploy, port: 2222, service_user: broker, secrets: private, binaries: releases, unit: nats-main }

@@ -85,6 +85,7 @@ class ArchitectureTest {
             "compiler.conf",
             "importer",
             "cluster.snapshot",
+            "cluster.host",
             "cluster.safety",
             "cluster.status",
             "lab.ledger",

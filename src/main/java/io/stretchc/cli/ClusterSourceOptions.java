@@ -2,6 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
@@ -41,6 +42,19 @@ final class ClusterSourceOptions {
         try (var live = new LiveSource(connectionOptions.connection(), console, topology.topology())) {
             return comparison.run(topology, live);
         }
+    }
+
+    /** Like {@link #compare}, and also inspects the hosts of a live cluster that uses the ssh driver. */
+    ExitCode compareWithHosts(Console console, String file, Comparison comparison)
+            throws QueryFault, CredentialsException {
+        return compare(console, file, (topology, live) -> {
+            if (!isLive() || !LiveHosts.areUsedBy(topology)) {
+                return comparison.run(topology, live);
+            }
+            try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), file)) {
+                return comparison.run(topology.withHosts(hosts), live);
+            }
+        });
     }
 
     /** Formats the topology file and the connection options for a suggested command to the same cluster. */

@@ -4,12 +4,15 @@ import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.plan.ChangePlanner;
 import io.stretchc.change.survival.SiteLossTables;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ReachabilityText;
@@ -26,6 +29,7 @@ import io.stretchc.render.MarkdownDiff;
 import io.stretchc.render.TextDiff;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +57,7 @@ final class DriftCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
-        return source.compare(
+        return source.compareWithHosts(
                 console, topologyFile, (topology, live) -> report(console, topology, source.observe(console, live)));
     }
 
@@ -70,7 +74,8 @@ final class DriftCommand extends AbstractCommand {
                 ? null
                 : ReplacementResolver.of(labTopology, snapshot).topology();
         List<ServerName> unreachable = ChangePlanner.findUnreachableServers(applied, desired, snapshot);
-        TopologyDiff diff = Comparisons.of(console)
+        TopologyComparison comparison = Comparisons.of(console);
+        TopologyDiff reported = comparison
                 .of(
                         snapshot,
                         applied,
@@ -78,6 +83,9 @@ final class DriftCommand extends AbstractCommand {
                         declared.declaredVersion(),
                         SiteLossTables.ofObserved(desired, snapshot))
                 .withoutUnreachable(unreachable);
+        TopologyDiff diff = declared.hosts()
+                .map(hosts -> addHostDifferences(console, reported, hosts, snapshot, desired))
+                .orElse(reported);
         console.print(
                 switch (format) {
                     case text -> TextDiff.render(diff, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, console.screen());
@@ -99,6 +107,22 @@ final class DriftCommand extends AbstractCommand {
             console.say("To plan the correction, run: stretchc plan " + clusterArguments + " -o plan.yaml");
         }
         return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private static TopologyDiff addHostDifferences(
+            Console console,
+            TopologyDiff reported,
+            LiveHosts hosts,
+            ClusterSnapshot snapshot,
+            ResolvedTopology desired) {
+        hosts.warnOfUnreachableHosts("only what their servers report was compared");
+        List<ServerLocation> unprepared = Stream.concat(
+                        snapshot.oldestVersion().stream().flatMap(version -> hosts.findOutdated(version).stream()),
+                        hosts.inventory().findUnfencedLostServers().stream())
+                .toList();
+        return hosts.readInstalledState(snapshot)
+                .addTo(reported, Comparisons.of(console), desired)
+                .withUnpreparedHosts(unprepared);
     }
 
     private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot snapshot) {

@@ -44,6 +44,8 @@ final class InitCommand extends AbstractCommand {
             /plan.yaml
             /drill-*/
             /data/
+            # Private keys for the hosts.
+            /secrets/
             """;
 
     @Parameters(
@@ -76,6 +78,19 @@ final class InitCommand extends AbstractCommand {
             description = "nats-server version (default: 2.12.15).")
     private ServerVersion version;
 
+    @Option(
+            names = "--lifecycle",
+            paramLabel = "KIND",
+            description =
+                    "manual (default): all servers on this machine. ssh: one Linux host for each server, with TLS.")
+    private LifecycleChoice lifecycle = LifecycleChoice.manual;
+
+    /** The constants are the values of the option. */
+    enum LifecycleChoice {
+        manual,
+        ssh
+    }
+
     @Override
     ExitCode run(Console console) {
         boolean hasValidNames = cluster.matches(NAME_PATTERN) && sites.stream().allMatch(s -> s.matches(NAME_PATTERN));
@@ -93,7 +108,10 @@ final class InitCommand extends AbstractCommand {
         if (version.major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version)) {
             return console.fail(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x version");
         }
-        String text = new Scaffold(cluster, sites, serversPerSite, version.toString()).render(Resources.templates());
+        Scaffold.Layout layout =
+                lifecycle == LifecycleChoice.ssh ? Scaffold.Layout.SSH_HOSTS : Scaffold.Layout.ONE_MACHINE;
+        String text =
+                new Scaffold(cluster, sites, serversPerSite, version.toString(), layout).render(Resources.templates());
         String name = outputFile;
         if (name == null || name.equals("-")) {
             console.print(text);
@@ -107,7 +125,8 @@ final class InitCommand extends AbstractCommand {
                 console.say("Created " + schema + " for editor completion.");
             }
             ignoreLocalFiles(written.resolveSibling(".gitignore"), console);
-            console.say("Created " + name + ". Next: stretchc validate " + name);
+            String preparation = lifecycle == LifecycleChoice.ssh ? " Replace the example hosts with yours." : "";
+            console.say("Created " + name + "." + preparation + " Next: stretchc validate " + name);
             return ExitCode.OK;
         } catch (IOException | InvalidPathException e) {
             throw CommandExitException.cannotWrite(name, e);

@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.application.importer.RunningSettings;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.FailoverReadiness;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.observe.QueryFault;
@@ -16,6 +17,7 @@ import io.stretchc.cluster.status.Verdict;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.render.VerifyView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,7 +74,7 @@ final class VerifyCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException {
         String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
-        return source.compare(
+        return source.compareWithHosts(
                 console, file, (topology, live) -> verify(console, topology, live, source.clusterArguments(file)));
     }
 
@@ -91,7 +93,9 @@ final class VerifyCommand extends AbstractCommand {
                     new CheckContext(current.topology(), snapshot, previous, baseline, configurations));
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
-                return report(console, declared, snapshot, findings, clusterArguments);
+                var all = new ArrayList<>(findings);
+                declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(current.topology())));
+                return report(console, declared, snapshot, all, clusterArguments);
             }
             previous = snapshot;
             snapshot = live.survey().snapshot();

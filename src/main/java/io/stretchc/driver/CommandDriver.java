@@ -1,7 +1,5 @@
 package io.stretchc.driver;
 
-import static io.stretchc.recovery.steps.Trait.COMPATIBLE_WITH_OLDER_SERVERS;
-
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -12,6 +10,7 @@ import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
@@ -64,12 +64,21 @@ public record CommandDriver(
         String searchPath,
         Driver manualDriver,
         EmptyStoreConfirmation emptyStores)
-        implements Driver {
+        implements ServerRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(CommandDriver.class);
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
 
     /** A store can have terabytes. */
     private static final Duration COPY_TIMEOUT = Duration.ofHours(12);
+
+    private static final List<Capability> COMMAND_ORDER = List.of(
+            Capability.INSTALL,
+            Capability.DEPLOY,
+            Capability.STOP,
+            Capability.SET_ASIDE_STORE,
+            Capability.START,
+            Capability.RELOAD,
+            Capability.COPY_STORE);
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(server|site|host|store|run|version|config)}");
     /**
@@ -82,8 +91,8 @@ public record CommandDriver(
     }
 
     @Override
-    public boolean copies() {
-        return !lifecycle.copy().isEmpty();
+    public Set<Capability> capabilities() {
+        return Capability.declaredBy(lifecycle);
     }
 
     @Override
@@ -167,7 +176,7 @@ public record CommandDriver(
 
     @Override
     public boolean revert(ServerName server) {
-        var command = new LifecycleCommand("revert", lifecycle.revert());
+        LifecycleCommand command = commandFor(Capability.REVERT);
         Optional<ServerModel> model = findServer(server, Role.SERVER);
         return command.isDeclared()
                 && model.isPresent()
@@ -209,37 +218,25 @@ public record CommandDriver(
 
     /** Returns the commands that an action needs, in the order in which they run, whether or not they are declared. */
     private List<LifecycleCommand> commandsFor(Action action) {
-        boolean restarts = action.restartedServer() != null;
-        boolean starts = action.startedServer() != null;
-        boolean changesFile = action.retaggedServer() != null;
+        Set<Capability> needed = Capability.requiredBy(action);
         // A standby that only votes starts with the binary that its host has, so that a failover is not delayed.
-        boolean startsDataServer =
-                starts && action.role() != null && !action.role().votesOnly();
+        boolean startsDataServer = action.startedServer() != null
+                && action.role() != null
+                && !action.role().votesOnly();
+        if (startsDataServer && capabilities().contains(Capability.INSTALL)) {
+            needed.add(Capability.INSTALL);
+        }
+        if (action.needsEmptyStore() && capabilities().contains(Capability.SET_ASIDE_STORE)) {
+            needed.add(Capability.SET_ASIDE_STORE);
+        }
+        return COMMAND_ORDER.stream()
+                .filter(needed::contains)
+                .map(this::commandFor)
+                .toList();
+    }
 
-        var commands = new ArrayList<LifecycleCommand>();
-        if (action.installs() != null
-                || (startsDataServer && !lifecycle.install().isEmpty())) {
-            commands.add(new LifecycleCommand("install", lifecycle.install()));
-        }
-        if (restarts && (changesFile || action.is(COMPATIBLE_WITH_OLDER_SERVERS))) {
-            commands.add(new LifecycleCommand("deploy", lifecycle.deploy()));
-        }
-        if (restarts || action.stoppedServer() != null) {
-            commands.add(new LifecycleCommand("stop", lifecycle.stop()));
-        }
-        if (action.needsEmptyStore() && !lifecycle.setAside().isEmpty()) {
-            commands.add(new LifecycleCommand("set_aside", lifecycle.setAside()));
-        }
-        if (restarts || starts) {
-            commands.add(new LifecycleCommand("start", lifecycle.start()));
-        }
-        if (changesFile && !restarts) {
-            commands.add(new LifecycleCommand("reload", lifecycle.reload()));
-        }
-        if (!action.serversToCopy().isEmpty()) {
-            commands.add(new LifecycleCommand("copy", lifecycle.copy()));
-        }
-        return commands;
+    private LifecycleCommand commandFor(Capability capability) {
+        return new LifecycleCommand(capability.lifecycleKey(), capability.commandIn(lifecycle));
     }
 
     /** Explains why an action is a manual step; empty if the commands can perform it. */

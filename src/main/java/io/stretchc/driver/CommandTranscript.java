@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prepares a lifecycle command and its output for messages and the journal, by hiding secrets. */
-final class CommandTranscript {
+public final class CommandTranscript {
     private static final String HIDDEN = "***";
     private static final int MAX_LINES = 20;
     private static final int MAX_LINE_LENGTH = 2000;
@@ -41,7 +41,7 @@ final class CommandTranscript {
      *
      * @param secretVariables variables that hold secrets although their names do not say so
      */
-    CommandTranscript(Map<String, String> environment, Collection<String> secretVariables) {
+    public CommandTranscript(Map<String, String> environment, Collection<String> secretVariables) {
         secretValues = environment.entrySet().stream()
                 .filter(variable ->
                         secretVariables.contains(variable.getKey()) || Secrets.isSecretKey(variable.getKey()))
@@ -56,7 +56,7 @@ final class CommandTranscript {
     }
 
     /** The last lines of standard output, then those of standard error, each indented and with its line break. */
-    String tail(ProcessResult result) {
+    public String tail(ProcessResult result) {
         return Stream.concat(lastLines(result.out()), lastLines(result.err()))
                 .map(line -> "    " + line + "\n")
                 .collect(Collectors.joining());

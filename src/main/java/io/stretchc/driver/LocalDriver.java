@@ -4,13 +4,14 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.RetagServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 
 /** The operations that are the same for all drivers whose servers are processes on this machine. */
-public interface LocalDriver extends Driver {
+public interface LocalDriver extends ServerRuntime {
     interface ServerOperation {
         Outcome apply(LocalServer server) throws LocalServerException, IOException;
     }
@@ -26,8 +27,8 @@ public interface LocalDriver extends Driver {
     Outcome withRunningServer(ServerName name, String remedy, ServerOperation operation);
 
     @Override
-    default boolean copies() {
-        return true;
+    default Set<Capability> capabilities() {
+        return Capability.OF_LOCAL_PROCESSES;
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.stretchc.driver;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.RestartServer;
@@ -11,6 +11,7 @@ import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -19,13 +20,13 @@ import java.util.function.Predicate;
  * @param confirmation shows a prompt, and returns whether the operator confirmed it
  */
 public record ManualDriver(Plan plan, ManualInstructions instructions, Predicate<String> confirmation)
-        implements Driver {
+        implements ServerRuntime {
     private static final String PROMPT_PREFIX = "MANUAL STEP: ";
     private static final String NO_INSTRUCTIONS = "follow the instructions for this step in the plan";
 
     @Override
-    public boolean copies() {
-        return false;
+    public Set<Capability> capabilities() {
+        return Set.of();
     }
 
     @Override

@@ -70,12 +70,18 @@ public final class ServerFile {
         if (!action.usesFeatureFlag()) {
             return new Outcome.Acted("");
         }
-        String line = UpgradeServer.FLAG + "\n";
+
         return edit(
                 file,
                 action.server(),
-                text -> Optional.of(text.endsWith(line) ? text : text.stripTrailing() + "\n" + line),
+                text -> Optional.of(withFeatureFlag(text)),
                 "Added the feature flag to " + file + ".");
+    }
+
+    /** Returns a configuration that ends with the feature flag of {@link UpgradeServer}. */
+    public static String withFeatureFlag(String text) {
+        String line = UpgradeServer.FLAG + "\n";
+        return text.endsWith(line) ? text : text.stripTrailing() + "\n" + line;
     }
 
     private static String withoutTags(String text) {

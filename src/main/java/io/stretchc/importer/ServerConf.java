@@ -54,6 +54,10 @@ public record ServerConf(
         return new ServerConf(file, name, hasExplicitName, settings, version, newDigest);
     }
 
+    public ServerConf withSettings(ConfBlock newSettings) {
+        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest);
+    }
+
     /** Normalizes a configuration. A server without {@code server_name} is named after its file. */
     public static ServerConf of(String file, ConfBlock conf) {
         return of(file, nameFromFile(file), conf);

@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -20,6 +21,8 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
@@ -65,9 +68,31 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     }
 
     @Override
+    public List<PlanChange> prepareServers(PrepareServers action) {
+        Kind kind = action.isFirstDeployment() ? Kind.ADD : Kind.CHANGE;
+        return action.preparedServers().stream()
+                .map(server -> new PlanChange(
+                        kind, subject(server.role(), server.server()), List.of(describePreparation(server, action))))
+                .toList();
+    }
+
+    @Override
+    public List<PlanChange> fenceServers(FenceServers action) {
+        return action.fencedServers().stream()
+                .map(server -> new PlanChange(
+                        Kind.CHANGE,
+                        subject(server.role(), server.server()),
+                        List.of("fence on host " + server.host())))
+                .toList();
+    }
+
+    @Override
     public List<PlanChange> startServer(StartServer action) {
         String server = subject(action.role(), action.server());
         String start = "start in site " + action.site();
+        if (plan.scenario().isFirstDeployment()) {
+            return change(Kind.ADD, server, start);
+        }
         return action.blank()
                 ? change(Kind.ADD, server, start + " with an empty store")
                 : change(Kind.CHANGE, server, start + " with its existing store");
@@ -241,6 +266,12 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     @Override
     public List<PlanChange> verifyCluster(VerifyCluster action) {
         return List.of();
+    }
+
+    private static String describePreparation(ServerLocation server, PrepareServers action) {
+        return action.isFirstDeployment() || server.role().votesOnly()
+                ? "install on host " + server.host() + " with nats-server " + action.version()
+                : "install its systemd units and boot check on host " + server.host() + " (no restart)";
     }
 
     private static String describe(ReportedChange change) {

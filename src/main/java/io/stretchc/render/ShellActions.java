@@ -17,6 +17,8 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.NatsCommand;
 import io.stretchc.recovery.steps.RestartServer;
@@ -60,6 +62,16 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     public List<String> copyStores(CopyStores action) {
         return List.of(askOperator(step.byHand().instructions() + ": " + NameLists.joinAll(action.serversToCopy())
                 + ". Follow symbolic links (`cp -aL`), and check that no copy is empty."));
+    }
+
+    @Override
+    public List<String> prepareServers(PrepareServers action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> fenceServers(FenceServers action) {
+        return commandsOrOperator();
     }
 
     @Override

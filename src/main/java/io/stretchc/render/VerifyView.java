@@ -55,7 +55,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
     private static boolean isAccepted(Finding finding, ResolvedTopology topology) {
         return finding.invariant() == Invariant.IV108
                 && finding.verdict() == Verdict.BROKEN
-                && topology.source().accepted().contains(Invariant.IV108.name());
+                && topology.source().acceptsOtherConfigurations();
     }
 
     /** Returns the number of findings with this verdict. */
@@ -64,7 +64,16 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
     }
 
     private long countInvariants(Verdict verdict) {
-        return findingsWith(verdict).stream().map(Finding::invariant).distinct().count();
+        return findingsWith(verdict).stream()
+                .map(Finding::invariant)
+                .distinct()
+                .filter(invariant -> verdict != Verdict.HOLDS || holdsEverywhere(invariant))
+                .count();
+    }
+
+    private boolean holdsEverywhere(Invariant invariant) {
+        return findings.stream()
+                .allMatch(finding -> finding.invariant() != invariant || finding.verdict() == Verdict.HOLDS);
     }
 
     private List<Finding> findingsWith(Verdict verdict) {
@@ -96,7 +105,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
      */
     public String renderText(Screen screen, String commandArguments) {
         var text = new TextLines();
-        findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderHeading(finding, screen)));
+        findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderPassed(finding, screen)));
         for (Verdict verdict : List.of(Verdict.UNKNOWN, Verdict.BROKEN)) {
             Map<Invariant, List<Finding>> byInvariant = findingsWith(verdict).stream()
                     .collect(Collectors.groupingBy(Finding::invariant, TreeMap::new, Collectors.toList()));
@@ -136,6 +145,12 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
             text.add(new Remedy(remedy).render(commandArguments));
         }
         return text.toString();
+    }
+
+    /** An invariant about hosts has a verdict for each site. */
+    private static String renderPassed(Finding finding, Screen screen) {
+        String heading = renderHeading(finding, screen);
+        return finding.invariant().needsHosts() ? heading.stripTrailing() + " (" + finding.subject() + ")\n" : heading;
     }
 
     private static String renderHeading(Finding finding, Screen screen) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the checks before any process starts; {@link LocalServersIT} runs real servers. */
+/** Tests the checks before any process starts; {@code ServerRuntimesIT} runs real servers. */
 class ProcessDriverTest {
     private static final boolean REACHABLE = true;
     private static final ServerName SERVER = new ServerName("us_1");

@@ -6,9 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Runs the documented lifecycle examples unchanged, with real servers. Each host is a directory with a loopback address
+ * Runs the {@code command} driver with real servers. Each host is a directory with a loopback address
  * of its own; ssh, scp and systemctl are scripts that imitate the real tools there. Standbys share the hosts of regular
  * servers.
  */
@@ -61,6 +59,19 @@ final class HostsIT {
                 users: [{ user: app, password: { env: NATS_PASSWORD }, context: { name: app } }]
             streams:
               - { name: ORDERS, account: APP, subjects: ["orders.>"], replicas: 3, placement: ha1 }
+            """;
+
+    private static final String LIFECYCLE = """
+            lifecycle:
+              kind: command
+              start: [nats-host, start, "{host}", "{server}", "{config}"]
+              stop: [nats-host, stop, "{host}", "{server}"]
+              reload: [nats-host, reload, "{host}", "{server}", "{config}"]
+              deploy: [nats-host, deploy, "{host}", "{server}", "{config}"]
+              install: [nats-host, install, "{host}", "{server}", "{version}"]
+              copy: [nats-host, copy, "{host}", "{server}", "{store}", "{run}"]
+              set_aside: [nats-host, set-aside, "{host}", "{server}", "{store}", "{run}"]
+              revert: [nats-host, revert, "{host}", "{server}"]
             """;
 
     @TempDir
@@ -142,55 +153,6 @@ final class HostsIT {
         }
     }
 
-    @Test
-    @Timeout(120)
-    void thePlaybookStartsAndStopsAStandbyWithoutTouchingTheServerBesideIt() throws Exception {
-        createHost("127.0.1.1");
-        try {
-            writeTopology(TOPOLOGY.formatted(OLD_VERSION));
-            runPlaybook("start", "eu_1", "servers/eu_1.conf");
-            runPlaybook("start", "us_1", "stand-ins/us_1.conf");
-            String process = findPid("127.0.1.1", "eu_1");
-            runPlaybook("deploy", "eu_1", "servers/eu_1.conf");
-            runPlaybook("reload", "eu_1", "servers/eu_1.conf");
-            runPlaybook("revert", "eu_1", "");
-            runPlaybook("stop", "us_1", "");
-
-            assertThat(process).isNotEmpty().isEqualTo(findPid("127.0.1.1", "eu_1"));
-            assertThat(findPid("127.0.1.1", "us_1")).isEmpty();
-
-            runPlaybook("install", "eu_1", "");
-            runPlaybook("copy", "eu_1", "");
-
-            Path root = home.resolve("hosts/127.0.1.1");
-            assertThat(root.resolve("usr/local/bin/nats-server")).hasSameBinaryContentAs(Binaries.of(NEW_VERSION));
-            assertThat(root.resolve("var/lib/nats/eu_1.night/jetstream")).isDirectory();
-        } finally {
-            findProcesses("").forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    /** Runs the Ansible command that {@code deployment.md} documents for a lifecycle action. */
-    private void runPlaybook(String action, String server, String file) throws IOException, InterruptedException {
-        String command = Files.readString(Path.of("src/docs/deployment.md"))
-                .replaceAll("(?s).*  " + action + ": \\[ansible-playbook, ([^\n]*)\\]\n.*", "$1")
-                .replace("{host}", "127.0.1.1")
-                .replace("{server}", server)
-                .replace("{config}", out() + "/HOSTS/" + file)
-                .replace("{version}", NEW_VERSION)
-                .replace("{store}", "./var/lib/nats/" + server)
-                .replace("{run}", "night")
-                .replace("\"", "");
-        List<String> words = new ArrayList<>(List.of(command.split(", ", -1)));
-        Path playbook =
-                home.resolve("releases").resolve(words.get(0)); // The playbook copies files from its own directory.
-        Files.copy(Path.of("src/docs/examples").resolve(words.get(0)), playbook, StandardCopyOption.REPLACE_EXISTING);
-        words.set(0, playbook.toString());
-        for (List<String> hostCommand : AnsiblePlaybook.commands(words)) {
-            runOnHosts(hostCommand.toArray(new String[0]));
-        }
-    }
-
     /**
      * An abandoned stop, such as after a failed probe, leaves an answer behind that must not count for the next stop.
      */
@@ -264,7 +226,7 @@ final class HostsIT {
         Files.writeString(root.resolve("etc/nats/environment"), "NATS_PASSWORD=a-secret\n");
     }
 
-    /** Writes and compiles a topology with the documented {@code lifecycle}. */
+    /** Writes and compiles a topology with the {@code lifecycle} commands. */
     private Path writeTopology(String text) throws IOException {
         environment.put("NATS_PASSWORD", "a-secret");
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
@@ -280,9 +242,7 @@ final class HostsIT {
                         + "'\nexport PATH='" + examples + ":"
                         + Path.of("src/test/resources/io/stretchc/hosts").toAbsolutePath()
                         + ":" + home.resolve("tools") + "':$PATH\nexec \"$@\"");
-        String declared = Files.readString(Path.of("src/docs/deployment.md"))
-                .replaceAll("(?s).*?```yaml\n(lifecycle:.*?)```.*", "$1")
-                .replace("[nats-host,", "[\"" + onHosts + "\", nats-host,");
+        String declared = LIFECYCLE.replace("[nats-host,", "[\"" + onHosts + "\", nats-host,");
         Path topology = Files.writeString(home.resolve("hosts.yaml"), text + declared);
         CommandRun compiled = CommandRun.run(environment, "compile", topology.toString(), "--out", out().toString());
         assertThat(compiled.code()).as(compiled.toString()).isZero();

@@ -34,28 +34,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows {@code import.md} as it is written, on six servers with hand-written configurations and under load. Hosts
- * are directories with an address of their own, as in {@link HostsIT}. The passwords are in the configurations, in
- * included files, in configuration variables and in the environment.
+ * Follows {@code import.md} without SSH, on a {@link HandWrittenCluster} under load. Hosts are directories with an
+ * address of their own, as in {@link HostsIT}. {@link SshAdoptionIT} follows it with SSH.
  */
 @EnabledOnOs(OS.LINUX) // Only Linux routes all of 127.0.0.0/8.
 @Tag("long")
 final class TakeOverIT {
     private static final Path DOCUMENT = Path.of("src/docs/import.md");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final int FIRST_BLOCK_AFTER_THE_CHANGE = 3;
-
-    private static final String USERS = """
-            ADMIN: { user: admin, password: "123456" }
-            system_account: SYS
-            accounts {
-              SYS { users: [ $ADMIN ] }
-              APP {
-                jetstream: enabled
-                users: [ { user: app, password: "5M" }, { user: env, password: $ENV_PASSWORD }, { user: inc, include "inc.conf" } ]
-              }
-            }
-            """;
+    private static final int BLOCKS_OF_THE_IMPORT = 2;
 
     /** Imitates {@code systemctl} for an existing unit that starts the server with {@code nats.conf}. */
     private static final String SYSTEMCTL_SCRIPT = """
@@ -106,14 +93,10 @@ final class TakeOverIT {
                     () -> publish(client, count.incrementAndGet(), acked), 0, 5, MILLISECONDS);
             Map<Integer, String> pids = readPids();
 
-            for (int i = 0; i < blocks.size(); i++) {
-                if (i == FIRST_BLOCK_AFTER_THE_CHANGE) {
-                    changeTopology(document);
-                }
-                blocks.get(i).assertPrinted(run(blocks.get(i).script()));
+            for (Walkthrough.Block block : blocks.subList(0, BLOCKS_OF_THE_IMPORT)) {
+                block.assertPrinted(run(block.script()));
             }
-
-            assertRejectedReloadIsReverted();
+            installCompiledFiles();
             if (NatsCli.find().isPresent()) {
                 assertManualReloadIsVerified();
             }
@@ -134,28 +117,18 @@ final class TakeOverIT {
         }
     }
 
-    /**
-     * A host lacks an included file. Its server rejects the reload, and {@code apply} restores the previous
-     * configuration.
-     */
-    private void assertRejectedReloadIsReverted() throws IOException, InterruptedException {
-        Path files = home.resolve("hosts/127.0.3.1/etc/nats");
-        String before = Files.readString(files.resolve("servers/n1.conf"));
-        Path secret = files.resolve("secrets/app_password.conf");
-        String password = Files.readString(secret);
-        Files.delete(secret);
-
-        String printed = run("""
-                cp shop.yaml before.yaml
-                sed -i 's/max_payload: 2MB/max_payload: 3MB/' shop.yaml
-                ./stretchc compile shop.yaml --out out
-                ./stretchc plan --from before.yaml shop.yaml -o refused.yaml
-                ./stretchc apply refused.yaml --yes && exit 1 || test $? = 5
+    /** Performs steps 2 and 3 of "Without SSH". */
+    private void installCompiledFiles() throws IOException, InterruptedException {
+        run("""
+                stretchc compile shop.yaml --out out
+                for i in 1 2 3 4 5 6; do
+                  files=$HOSTS/10.0.0.$i/etc/nats
+                  mkdir "$files/servers"
+                  cp -r secrets out/SHOP/accounts.conf "$files"
+                  cp out/SHOP/servers/n$i.conf "$files/servers"
+                  echo "include \\"servers/n$i.conf\\"" > "$files/nats.conf"
+                done
                 """);
-
-        assertThat(printed).contains("`n1`", "app_password.conf");
-        assertThat(files.resolve("servers/n1.conf")).hasContent(before);
-        Files.writeString(secret, password);
     }
 
     /**
@@ -166,9 +139,9 @@ final class TakeOverIT {
         Files.createSymbolicLink(
                 home.resolve("tools/nats"), NatsCli.find().orElseThrow().toAbsolutePath());
         String forgotten = run("""
-                sed '/^lifecycle:/,$d' shop.yaml > hand.yaml
+                sed '/^defaults:/a\\  limits: { max_payload: 2MB }' shop.yaml > hand.yaml
                 ./stretchc compile hand.yaml --out hand
-                ./stretchc plan --from before.yaml hand.yaml -o hand-plan.yaml
+                ./stretchc plan --from configs hand.yaml -o hand-plan.yaml
                 cat > person <<'END'
                 for i in $(seq "$1"); do
                   until [ "$(grep -c '`nats request' said)" -ge "$i" ]; do sleep 0.1; done
@@ -188,16 +161,6 @@ final class TakeOverIT {
                 : > said; sh person 6 & ./stretchc apply hand-plan.yaml --out hand --yes > said 2>&1
                 wait; ./stretchc drift hand.yaml
                 """);
-    }
-
-    /** Changes a limit, and adds the document's {@code lifecycle} to the topology. */
-    private void changeTopology(String document) throws IOException {
-        Path topology = home.resolve("shop.yaml");
-        String lifecycle = Walkthrough.firstYamlBlock(document);
-        Files.writeString(
-                topology,
-                Files.readString(topology).replace("\ndefaults:\n", "\ndefaults:\n  limits: { max_payload: 2MB }\n")
-                        + lifecycle);
     }
 
     private Map<Integer, String> readPids() {
@@ -225,7 +188,7 @@ final class TakeOverIT {
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
         environment.merge(
                 "PATH",
-                home.resolve("tools") + ":" + Path.of("src/docs/examples").toAbsolutePath() + ":"
+                home.resolve("tools") + ":"
                         + Path.of("src/test/resources/io/stretchc/hosts").toAbsolutePath() + ":",
                 (path, first) -> first + path);
         int code = builder.start().waitFor();
@@ -248,30 +211,11 @@ final class TakeOverIT {
         Path files = Files.createDirectories(root.resolve("etc/nats"));
         Files.createSymbolicLink(
                 Files.createDirectories(root.resolve("usr/local/bin")).resolve("nats-server"), binary);
-        Files.writeString(files.resolve("users.conf"), USERS);
-        Files.writeString(files.resolve("inc.conf"), "password: \"true\"\n");
-        Files.writeString(files.resolve("environment"), "ENV_PASSWORD='\"12e4\"'\n");
-        Files.writeString(files.resolve("nats.conf"), """
-                server_name: n%d
-                listen: 127.0.3.%d:19422
-                server_tags: [ "az:%d" ]
-                jetstream { store_dir: "%s" }
-                cluster {
-                  name: SHOP
-                  listen: 127.0.3.%d:19622
-                  authorization { user: route, password: "p4ss w0rd" }
-                  routes: [ %s ]
-                }
-                include users.conf
-                """.formatted(
-                        number,
-                        number,
-                        (number + 2) / 3,
-                        root.resolve("var/data"),
-                        number,
-                        IntStream.rangeClosed(1, 6)
-                                .mapToObj(i -> "nats://route:p4ss%20w0rd@127.0.3." + i + ":19622")
-                                .collect(Collectors.joining(", "))));
+        String store = root.resolve("var/data").toString();
+        for (var file : HandWrittenCluster.filesOf(number, "127.0.3.", 19422, 19622, store)
+                .entrySet()) {
+            Files.writeString(files.resolve(file.getKey()), file.getValue());
+        }
     }
 
     private static Options clientOptions(String user, String password) {

@@ -22,6 +22,7 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
@@ -52,6 +53,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     /** Whether snapshots need the servers' configurations, which take one more request to each server. */
     private final boolean needsConfigurations;
 
+    private final Scenario scenario;
     private final ApplyLock lock;
     private @Nullable LiveAccounts accounts;
     private @Nullable ClusterConnectionSettings credentials;
@@ -68,6 +70,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         needsConfigurations = plan.steps().stream()
                 .anyMatch(s -> s.action().is(CONFIGURES_SERVER)
                         || s.after().stream().anyMatch(Condition::needsConfigurations));
+        this.scenario = plan.scenario();
         this.backups = backups;
         this.connection = connection;
         this.console = console;
@@ -79,9 +82,16 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     /** Retries once through another server if the connected one stalls; observing changes nothing. */
     @Override
     public ClusterSnapshot look() throws QueryFault {
+        if (scenario instanceof Scenario.UpdateHosts) {
+            return ClusterSnapshot.ofStoppedCluster(topology.backbone()); // It must work on a split cluster too.
+        }
         try {
             return observe();
         } catch (QueryFault e) {
+            if (scenario.isPlannedFromHosts() && lastMembers.isEmpty() && e.reason() == QueryFault.Reason.UNREACHABLE) {
+                disconnect();
+                return ClusterSnapshot.ofStoppedCluster(topology.backbone());
+            }
             if (e.reason() != QueryFault.Reason.LOST) {
                 throw e;
             }

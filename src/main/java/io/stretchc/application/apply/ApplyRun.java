@@ -12,6 +12,7 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.CredentialsException;
@@ -49,7 +50,7 @@ import org.slf4j.LoggerFactory;
  * One run of {@code apply}, from its options to its exit code.
  *
  * <ol> <li>Open the journal, find the topology of the plan and choose the driver. <li>Check what needs no cluster: the
- * approval options and the backups. <li>Take the cluster lock, and refuse if the cluster is split or the plan is stale.
+ * approval options and the backups. <li>Take the cluster lock, and refuse if the cluster is split, the plan is stale or a host is not ready.
  * <li>Obtain the operator's consent, and take a backup if one was requested. <li>Run the {@link Engine}, and report the
  * result. </ol>
  */
@@ -95,9 +96,10 @@ public final class ApplyRun {
             try (var journal = JournalFile.open(options, planId, console.err())) {
                 var source = new PlanTopology(console, options, plan, journal.progress);
                 LiveTopology topology = source.find();
-                try (var cluster = new ApplyCluster(
-                        options.connection(), console, topology.topology(), plan, backups, lockHolder())) {
-                    return checkAndApply(source, topology, journal, cluster);
+                try (var hosts = new ApplyHosts(console, plan, topology, source.file());
+                        var cluster = new ApplyCluster(
+                                options.connection(), console, topology.topology(), plan, backups, lockHolder())) {
+                    return checkAndApply(source, hosts, journal, cluster);
                 } catch (ApplyFailure e) {
                     return console.fail(
                             ExitCode.of(e),
@@ -109,16 +111,16 @@ public final class ApplyRun {
         }
     }
 
-    private ExitCode checkAndApply(
-            PlanTopology source, LiveTopology topology, JournalFile journal, ApplyCluster cluster)
+    private ExitCode checkAndApply(PlanTopology source, ApplyHosts hosts, JournalFile journal, ApplyCluster cluster)
             throws ApplyFailure, RecorderFault, QueryFault, CredentialsException {
+        LiveTopology topology = hosts.topology();
         Progress progress = journal.progress;
         if (reportEarlierCompletion(progress)) {
             return ExitCode.OK;
         }
         var approval = new Approval(console, options, plan, planId, progress, user);
         var drivers = new DriverFactory(console, options, plan, planId, topology, progress);
-        Driver driver = drivers.createDriver();
+        ServerRuntime driver = drivers.createDriver();
         drivers.checkCompiledFilesAreCurrent(source.file().toString());
         if (!options.dryRun()) {
             approval.checkOptions(driver);
@@ -128,6 +130,10 @@ public final class ApplyRun {
         SortedSet<String> accounts = requiredAccounts(progress);
         cluster.connectAccounts(accounts);
         LostServerCheck lostServers = probeLostServers(topology);
+        if (plan.scenario().isPlannedFromHosts() && takesLock()) {
+            hosts.lock();
+        }
+        hosts.checkStartIsSafe();
         ClusterSnapshot snapshot = lockAndObserve(topology, cluster);
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
         Optional<String> nothingToDo = checkPlanFitsCluster(source, topology, progress, snapshot);
@@ -135,6 +141,7 @@ public final class ApplyRun {
             console.say("Nothing to do: " + nothingToDo.get());
             return ExitCode.OK;
         }
+        hosts.runPreflight(driver, progress);
         checkCredentials(cluster, accounts, snapshot);
         if (options.dryRun()) {
             report.printDryRun(snapshot, progress);
@@ -191,13 +198,20 @@ public final class ApplyRun {
         return false;
     }
 
+    private boolean takesLock() {
+        return !options.dryRun() && !options.noLock();
+    }
+
     /** Takes the cluster lock unless the options say otherwise, refuses a split cluster, and returns a snapshot. */
     private ClusterSnapshot lockAndObserve(LiveTopology topology, ApplyCluster cluster)
             throws ApplyFailure, QueryFault, CredentialsException {
         var splitBrain = new SplitBrainPreflight(
                 topology, options.connection().findCredentials(console, topology.topology()), console.clock());
         ClusterSnapshot snapshot = cluster.look();
-        if (!options.dryRun() && !options.noLock()) {
+        if (plan.scenario().isPlannedFromHosts() && snapshot.servers().isEmpty()) {
+            return snapshot;
+        }
+        if (takesLock()) {
             cluster.lock();
             LOG.debug("Acquired the cluster lock");
             snapshot = cluster.look(); // the previous holder may have changed the cluster until now
@@ -218,6 +232,9 @@ public final class ApplyRun {
     private Optional<String> checkPlanFitsCluster(
             PlanTopology source, LiveTopology topology, Progress progress, ClusterSnapshot snapshot)
             throws ApplyFailure {
+        if (plan.scenario().isPlannedFromHosts()) {
+            return Optional.empty(); // It was checked against the hosts, and each of its steps is safe to repeat.
+        }
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
         var staleness = new StalePlanCheck(
                 comparison,
@@ -292,11 +309,10 @@ public final class ApplyRun {
         }
     }
 
-    /** Returns whether an earlier run may have changed the cluster. Copying stores changes nothing. */
+    /** Returns whether an earlier run may have changed the cluster, and not only its hosts. */
     private boolean mayHaveChangedCluster(Progress progress) {
         return progress.hasAnyRepair()
-                || plan.steps().stream()
-                        .anyMatch(s -> s.action().serversToCopy().isEmpty() && progress.wasCalled(s.id()));
+                || plan.steps().stream().anyMatch(s -> !s.action().changesOnlyHosts() && progress.wasCalled(s.id()));
     }
 
     private ExitCode runEngine(
@@ -432,6 +448,9 @@ public final class ApplyRun {
                     Reason.CREDENTIALS_MISSING,
                     "the plan changes streams in accounts without credentials\n\nNo changes were made.\n\n%s",
                     missing.stream().map(Messages::toOneLine).collect(Collectors.joining("\n")));
+        }
+        if (snapshot.servers().isEmpty()) {
+            return; // The plan starts the cluster.
         }
         for (String account : accounts) {
             try {

@@ -16,7 +16,9 @@ import io.stretchc.driver.Binaries;
 import io.stretchc.driver.CommandDriver;
 import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ProcessDriver;
+import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.ssh.SshDriver;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -53,9 +55,9 @@ record DriverFactory(
     /**
      * Chooses the driver and checks the remaining steps with it: announces manual steps, and refuses impossible ones.
      */
-    Driver createDriver() throws ApplyFailure {
+    ServerRuntime createDriver() throws ApplyFailure {
         var emptyStores = new EmptyStores(console, options, plan, progress);
-        Driver driver = chooseDriver(emptyStores);
+        ServerRuntime driver = chooseDriver(emptyStores);
         LOG.debug("Using {}", driver.getClass().getSimpleName());
         var manualStepsByReason = new TreeMap<String, List<String>>();
         for (Step step : plan.steps()) {
@@ -100,8 +102,9 @@ record DriverFactory(
     void checkCompiledFilesAreCurrent(String file) throws ApplyFailure {
         if (!plan.scenario().changesTopology()
                 || topology.localCluster().isPresent()
+                || topology.hosts().isPresent()
                 || plan.steps().stream().anyMatch(s -> progress.isDone(s.id()))) {
-            return; // a lab compiles its own, and a resumed plan continues with the files that it began with
+            return; // a lab and the ssh driver compile their own, and a resumed plan keeps its files
         }
         Set<ServerName> servers = plan.steps().stream()
                 .flatMap(s -> Stream.ofNullable(s.action().retaggedServer()))
@@ -121,7 +124,7 @@ record DriverFactory(
         }
     }
 
-    private Driver chooseDriver(EmptyStores emptyStores) throws ApplyFailure {
+    private ServerRuntime chooseDriver(EmptyStores emptyStores) throws ApplyFailure {
         var renderer =
                 new ManualStepRenderer(console, options, topology.topology().backbone(), plan.version());
         var manualDriver = new ManualDriver(
@@ -149,6 +152,7 @@ record DriverFactory(
             Lifecycle lifecycle = topology.topology().source().lifecycle();
             return switch (lifecycle.kind()) {
                 case MANUAL -> manualDriver;
+                case SSH -> new SshDriver(topology.hosts().orElseThrow().ssh(), plan, planId, runName);
                 case COMMAND ->
                     new CommandDriver(
                             lifecycle,

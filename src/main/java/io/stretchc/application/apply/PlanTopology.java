@@ -1,6 +1,7 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.nats.CredentialsException;
@@ -87,10 +88,10 @@ final class PlanTopology {
                 new ReplanCommand(options, plan, candidates.get(0), progress).forSameGoal());
     }
 
-    /** Adds the derived standby servers of the plan, and gives them configurations; a lab compiles its own. */
+    /** Adds the derived standby servers of the plan, and gives them configurations; a lab and the ssh driver compile their own. */
     private LiveTopology withStandbys(LiveTopology topology) throws ApplyFailure {
         LiveTopology complete = topology.withStandbys(PlannedStandbys.of(plan, topology.topology()));
-        if (complete.localCluster().isEmpty() && !options.dryRun()) {
+        if (complete.localCluster().isEmpty() && !LiveHosts.areUsedBy(complete) && !options.dryRun()) {
             PlannedStandbys.writeConfigurations(complete.topology().backbone(), Path.of(options.out()), console);
         }
         return complete;

@@ -2,6 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Resources;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
@@ -18,13 +19,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
-/** The standby servers that a plan starts or stops although the topology does not declare them. */
+/** The standby servers that a plan starts, stops or prepares although the topology does not declare them. */
 final class PlannedStandbys {
     private PlannedStandbys() {}
 
     /** Derives the standby servers again, as the planner did. */
     static List<ServerModel> of(Plan plan, ResolvedTopology topology) {
+        return Stream.concat(findStartedOrStopped(plan, topology).stream(), findPrepared(plan, topology))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<ServerModel> findPrepared(Plan plan, ResolvedTopology topology) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .flatMap(action -> action.preparedVersion().stream()
+                        .flatMap(version -> new DerivedStandbys(topology, version).all().stream())
+                        .filter(standby -> action.preparedServers().contains(ServerLocation.of(standby))));
+    }
+
+    private static List<ServerModel> findStartedOrStopped(Plan plan, ResolvedTopology topology) {
         return new DerivedStandbys(topology, plan.version())
                 .all().stream()
                         .filter(standby -> plan.steps().stream()

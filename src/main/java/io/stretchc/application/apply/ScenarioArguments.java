@@ -2,6 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Scenario;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -81,5 +82,16 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
     @Override
     public List<String> evacuate(Scenario.Evacuate scenario) {
         return List.of("--drain", FailureScope.encode(scenario.servers()).text());
+    }
+
+    @Override
+    public List<String> start(Scenario.Start scenario) {
+        SiteName down = scenario.site();
+        return down == null ? List.of() : List.of("--unavailable", down.text());
+    }
+
+    @Override
+    public List<String> updateHosts(Scenario.UpdateHosts scenario) {
+        return List.of();
     }
 }

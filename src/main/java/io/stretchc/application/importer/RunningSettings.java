@@ -12,7 +12,6 @@ import io.stretchc.change.diff.ServerChange;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ConfigComparison;
-import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.conf.ConfException;
@@ -71,9 +70,7 @@ public final class RunningSettings {
         ClusterModel cluster = topology.topology().backbone();
         ServerState server = snapshot.server(name).orElse(null);
         ServerModel model = cluster.server(name).orElse(null);
-        if (server == null
-                || model == null
-                || topology.topology().source().accepted().contains(Invariant.IV108.name())) {
+        if (server == null || model == null || topology.topology().source().acceptsOtherConfigurations()) {
             return Optional.empty();
         }
         List<ServerConf> running = ReportedServers.readAll(snapshot).stream()

@@ -5,6 +5,7 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Binaries;
+import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
@@ -14,7 +15,6 @@ import io.stretchc.lab.process.LabState;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.run.Driver;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -95,7 +95,7 @@ public final class LabAccess implements LocalCluster {
     }
 
     @Override
-    public Driver createDriver(String clusterName, Path copiesDirectory, Binaries binaries) {
+    public ServerRuntime createDriver(String clusterName, Path copiesDirectory, Binaries binaries) {
         return new LabDriver(home, lab.name(), clusterName, environment, copiesDirectory, binaries);
     }
 

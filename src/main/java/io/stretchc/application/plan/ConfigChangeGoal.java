@@ -12,6 +12,7 @@ import io.stretchc.change.plan.ChangePlanner;
 import io.stretchc.change.plan.ChangePlanner.Hosting;
 import io.stretchc.change.plan.ChangePlanner.Restarts;
 import io.stretchc.change.plan.ChangeScope;
+import io.stretchc.change.plan.InstalledState;
 import io.stretchc.change.plan.PreviousConfiguration;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.conf.ConfException;
@@ -79,7 +80,10 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
     private static ChangePlanner plannerFor(
             Console console, LiveTopology topology, PlanInput input, ResolvedTopology target) {
         Hosting hosting = topology.localCluster().isPresent() ? Hosting.LOCAL : Hosting.EXTERNAL;
-        return new ChangePlanner(Comparisons.of(console), input, target, hosting);
+        InstalledState installed = topology.hosts()
+                .map(hosts -> hosts.readInstalledState(input.snapshot()))
+                .orElse(InstalledState.UNKNOWN);
+        return new ChangePlanner(Comparisons.of(console), input, target, hosting, installed);
     }
 
     private static PlanResult printNotices(Console console, ChangePlanner.Result result) {

@@ -4,19 +4,17 @@ import io.stretchc.application.apply.JournalFile;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
-import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.application.session.PlanFileHistory;
 import io.stretchc.application.session.RequiredCredentials;
-import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.change.plan.DrainPlanner;
-import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.driver.Capability;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
@@ -30,6 +28,8 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.release.Technique;
 import io.stretchc.render.PlanRefusalText;
 import io.stretchc.render.PlanSummary;
@@ -43,6 +43,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Load the topology, and observe the cluster or read its snapshot.
- *   <li>Create the plan for the {@link Goal}.
+ *   <li>Create the plan for the {@link Goal}; see {@link ClusterPlanning} and {@link HostPlanning}.
  *   <li>Refuse it if servers that it treats as lost can be reached from here.
  *   <li>Verify it in the simulator. An unsafe plan ends the command with {@link ExitCode#BUG}.
  *   <li>Write the plan, or print why there is none.
@@ -90,6 +91,11 @@ public final class PlanCreator {
          */
         default boolean coversWholeTopology(PlanResult result) {
             return false;
+        }
+
+        /** Returns what the operator has said about unreachable servers, if they leave the scenario to stretchc. */
+        default Optional<RecommendationPresenter.Answers> findAnswers() {
+            return Optional.empty();
         }
     }
 
@@ -177,6 +183,8 @@ public final class PlanCreator {
             code = ExitCode.BUG;
         } catch (QueryFault | CredentialsException | BackupException e) {
             code = console.fail(ExitCode.of(e), e.getMessage());
+        } catch (ClusterPlanning.LostServersRunException e) {
+            code = console.fail(ExitCode.REFUSED, e.getMessage());
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(request.output(), e);
         }
@@ -188,66 +196,35 @@ public final class PlanCreator {
     }
 
     private ExitCode planAndReport(Goal goal, @Nullable Technique technique, @Nullable String backups)
-            throws QueryFault, CredentialsException, BackupException, IOException {
+            throws QueryFault, CredentialsException, BackupException, IOException,
+                    ClusterPlanning.LostServersRunException {
         boolean isLive = request.snapshot() == null;
         LiveTopology topology = isLive
                 ? LiveTopology.load(request.file(), console, request.connection())
                 : LiveTopology.load(request.file(), console);
-        LostServerCheck lostServers = isLive
-                ? new LostServerCheck(topology, request.connection().findCredentials(console, topology.topology()))
-                : null;
-        PlanInput input = readInput(topology, technique);
-        if (backups != null) {
-            input = new PlanBackups(backups, console).addTo(input);
+        if (!isLive || !LiveHosts.areUsedBy(topology)) {
+            var cluster = new ClusterPlanning(console, request, verifier, topology, technique, backups);
+            return report(goal, topology, cluster.plan(goal, cluster.observe()));
         }
+        try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), request.file())) {
+            var cluster =
+                    new ClusterPlanning(console, request, verifier, topology.withHosts(hosts), technique, backups);
+            return report(goal, topology, new HostPlanning(console, verifier, cluster, hosts).plan(goal));
+        }
+    }
 
-        console.showActivity("Creating the plan");
-        PlanResult result = goal.plan(topology, input);
-        if (result instanceof PlanResult.Planned planned) {
-            LOG.debug(
-                    "Planned `{}` with {} steps",
-                    planned.plan().scenario().word(),
-                    planned.plan().steps().size());
-            Optional<String> stillAlive =
-                    lostServers == null ? Optional.empty() : lostServers.findRefusal(planned.plan(), input.snapshot());
-            if (stillAlive.isPresent()) {
-                return console.fail(ExitCode.REFUSED, stillAlive.get());
-            }
-            console.showActivity("Simulating the plan");
-            result = verifier.verify(input, result);
-        }
+    private ExitCode report(Goal goal, LiveTopology topology, ClusterPlanning.Result planning) throws IOException {
+        PlanResult result = planning.result();
         if (goal.coversWholeTopology(result)) {
-            result = mentionVersionDifference(result, topology, input);
+            result = mentionVersionDifference(result, topology, planning.input());
         }
-
         if (result instanceof PlanResult.NothingToDo nothing) {
-            return reportNothingToDo(nothing, input);
+            return reportNothingToDo(nothing, planning.input());
         }
         if (result instanceof PlanResult.Refused refused) {
             return reportRefusal(refused);
         }
         return reportPlan(((PlanResult.Planned) result).plan(), topology);
-    }
-
-    private PlanInput readInput(LiveTopology topology, @Nullable Technique technique)
-            throws QueryFault, CredentialsException {
-        var source = new Plan.Source(withoutDirectory(request.file()), topology.hash());
-        String snapshotFile = request.snapshot();
-        if (snapshotFile != null) {
-            SnapshotCodec.Reading.Good read = SnapshotFile.readWithFingerprint(snapshotFile, console);
-            return new PlanInput(topology.topology(), source, read.snapshot(), read.fingerprint(), technique);
-        }
-        try (var live = new LiveSource(request.connection(), console, topology.topology())) {
-            ClusterSnapshot snapshot = live.observe();
-            return new PlanInput(
-                    topology.topology(), source, snapshot, new SnapshotCodec().fingerprint(snapshot), technique);
-        }
-    }
-
-    /** A plan must not depend on the directory, which differs from machine to machine. */
-    private static String withoutDirectory(String file) {
-        Path name = Path.of(file).getFileName();
-        return name == null ? file : name.toString();
     }
 
     private PlanResult mentionVersionDifference(PlanResult result, LiveTopology topology, PlanInput input) {
@@ -280,7 +257,20 @@ public final class PlanCreator {
 
             console.printError(PlanRefusalText.render(refusal.problem(), remedy));
         }
-        return ExitCode.REFUSED;
+        boolean lacksHost =
+                refused.reasons().stream().allMatch(refusal -> refusal.reason() == Refusal.Reason.HOST_UNREACHABLE);
+        return lacksHost ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
+    }
+
+    private void mentionManualSteps(Plan plan, Lifecycle lifecycle) {
+        Set<Capability> capabilities = Capability.declaredBy(lifecycle);
+        List<StepId> manual = plan.steps().stream()
+                .filter(step -> !capabilities.containsAll(Capability.requiredBy(step.action())))
+                .map(Step::id)
+                .toList();
+        if (!manual.isEmpty()) {
+            console.say(Messages.format("Manual steps, which the topology's `lifecycle` cannot perform: %s.", manual));
+        }
     }
 
     private ExitCode reportPlan(Plan plan, LiveTopology topology) throws IOException {
@@ -306,6 +296,7 @@ public final class PlanCreator {
             mentionTopologyOption(plan, file);
         }
         if (topology.localCluster().isEmpty()) {
+            mentionManualSteps(plan, topology.topology().source().lifecycle());
             console.say(RequiredCredentials.describe(plan, topology.topology().backbone()));
         }
         previous.ifPresent(this::reportPreviousPlan);

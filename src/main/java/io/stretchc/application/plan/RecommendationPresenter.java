@@ -22,6 +22,7 @@ import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +94,11 @@ public record RecommendationPresenter(
             return proposal.result();
         }
         return recommendation instanceof LossQuestion question ? ask(question, input) : (PlanResult) recommendation;
+    }
+
+    @Override
+    public Optional<Answers> findAnswers() {
+        return Optional.of(answers);
     }
 
     /** A recommended plan is only the next one, so the whole topology was compared only if there is none. */

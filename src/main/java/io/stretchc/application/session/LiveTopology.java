@@ -30,13 +30,25 @@ import org.jspecify.annotations.Nullable;
  * @param hash the hash of the file's content
  * @param diagnostics the diagnostics of {@code validate}
  * @param localCluster the lab that runs the topology, if there is one
+ * @param hosts its hosts, if this command inspects them
  */
 public record LiveTopology(
         ResolvedTopology topology,
         @Nullable ServerVersion declaredVersion,
         String hash,
         List<Diagnostic> diagnostics,
-        Optional<LocalCluster> localCluster) {
+        Optional<LocalCluster> localCluster,
+        Optional<LiveHosts> hosts) {
+    /** Creates a topology whose hosts are not inspected. */
+    public LiveTopology(
+            ResolvedTopology topology,
+            @Nullable ServerVersion declaredVersion,
+            String hash,
+            List<Diagnostic> diagnostics,
+            Optional<LocalCluster> localCluster) {
+        this(topology, declaredVersion, hash, diagnostics, localCluster, Optional.empty());
+    }
+
     /** Reads a topology for its declared version. As in all load methods, an invalid topology ends the command. */
     public static LiveTopology load(String file, Console console) {
         return loadFor(null, file, console);
@@ -73,27 +85,25 @@ public record LiveTopology(
 
     /** Returns this topology with the server names under which rebuilt sites run now. */
     public LiveTopology withCurrentNames(ClusterSnapshot snapshot) {
-        return new LiveTopology(
-                ReplacementResolver.of(topology, snapshot).topology(),
-                declaredVersion,
-                hash,
-                diagnostics,
-                localCluster);
+        return with(ReplacementResolver.of(topology, snapshot).topology());
     }
 
     /** Returns this topology with further standby servers. */
     public LiveTopology withStandbys(List<ServerModel> standbys) {
-        return new LiveTopology(topology.withStandbys(standbys), declaredVersion, hash, diagnostics, localCluster);
+        return with(topology.withStandbys(standbys));
     }
 
-    /**
-     * Returns this topology with the servers of a failure scope grouped as one site, even if it does not declare them.
-     */
+    /** Returns this topology with the servers of a failure scope grouped as one site, even if it does not declare them. */
     public LiveTopology withFailureScope(@Nullable SiteName scope) {
-        return scope == null
-                ? this
-                : new LiveTopology(
-                        FailureScope.regroup(topology, scope), declaredVersion, hash, diagnostics, localCluster);
+        return scope == null ? this : with(FailureScope.regroup(topology, scope));
+    }
+
+    public LiveTopology withHosts(LiveHosts inspected) {
+        return new LiveTopology(topology, declaredVersion, hash, diagnostics, localCluster, Optional.of(inspected));
+    }
+
+    private LiveTopology with(ResolvedTopology other) {
+        return new LiveTopology(other, declaredVersion, hash, diagnostics, localCluster, hosts);
     }
 
     /**

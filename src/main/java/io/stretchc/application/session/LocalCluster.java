@@ -1,10 +1,10 @@
 package io.stretchc.application.session;
 
 import io.stretchc.driver.Binaries;
+import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.nats.ClusterConnectionSettings;
-import io.stretchc.recovery.run.Driver;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +43,7 @@ public interface LocalCluster {
      * @param clusterName the cluster whose servers the plan names
      * @param copiesDirectory where the driver puts copies of stores
      */
-    Driver createDriver(String clusterName, Path copiesDirectory, Binaries binaries);
+    ServerRuntime createDriver(String clusterName, Path copiesDirectory, Binaries binaries);
 
     /**
      * Deploys the configurations of a new topology. Running servers keep their settings until they reload or restart.

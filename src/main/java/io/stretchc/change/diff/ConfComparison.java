@@ -45,6 +45,12 @@ public final class ConfComparison {
     private final List<Warning> variableWarnings = new ArrayList<>();
     private final NavigableSet<String> newFiles = new TreeSet<>();
 
+    /** How many of the compiled routes a configuration must list to count as equal. */
+    private enum RouteMatch {
+        SUBSET,
+        COMPLETE
+    }
+
     /**
      * Creates a comparison.
      *
@@ -54,6 +60,19 @@ public final class ConfComparison {
         this.compiler = compiler;
         this.reloads = reloads;
         this.environment = environment;
+    }
+
+    /**
+     * Compares the files that a driver has installed for regular servers. Their list of routes must be complete, unless
+     * the topology accepts other files than the compiled ones: the driver is the only one to update it.
+     */
+    List<ServerChange> installedServers(List<ServerConf> installed, ResolvedTopology after) {
+        RouteMatch routes = after.source().acceptsOtherConfigurations() ? RouteMatch.SUBSET : RouteMatch.COMPLETE;
+        // A list of routes in a secret file stays on the host, and is compared by the digest of that file.
+        List<ServerConf> comparable = installed.stream()
+                .map(conf -> conf.withSettings(withRouteAddresses(conf.settings(), after.backbone())))
+                .toList();
+        return servers(comparable, after, s -> s.role() == Role.SERVER, /* includeRequirements= */ true, routes);
     }
 
     /** Adds what a server needs besides its configuration: new files, and new variables, which need a restart. */
@@ -91,6 +110,15 @@ public final class ConfComparison {
             ResolvedTopology after,
             Predicate<ServerModel> wanted,
             boolean includeRequirements) {
+        return servers(running, after, wanted, includeRequirements, RouteMatch.SUBSET);
+    }
+
+    private List<ServerChange> servers(
+            List<ServerConf> running,
+            ResolvedTopology after,
+            Predicate<ServerModel> wanted,
+            boolean includeRequirements,
+            RouteMatch routes) {
         Map<String, ServerConf> runningByName = new TreeMap<>();
         running.forEach(s -> runningByName.put(s.name(), s));
         var changes = new ArrayList<ServerChange>();
@@ -110,7 +138,7 @@ public final class ConfComparison {
                     continue;
                 }
                 ServerChange change =
-                        compareServer(cluster, server, conf, parseCompiled(reader, cluster, server, text));
+                        compareServer(cluster, server, conf, parseCompiled(reader, cluster, server, text), routes);
                 changes.add(includeRequirements ? withRequirements(change, conf, text, accounts) : change);
             }
             variableWarnings.addAll(variableWarnings(reader));
@@ -163,9 +191,9 @@ public final class ConfComparison {
     }
 
     private ServerChange compareServer(
-            ClusterModel cluster, ServerModel server, ServerConf running, ConfBlock compiled) {
-        var settings = new ArrayList<>(
-                ClassifiedChange.classifyAll(settingChanges(server, running, compiled), reloads, cluster.version()));
+            ClusterModel cluster, ServerModel server, ServerConf running, ConfBlock compiled, RouteMatch routes) {
+        var settings = new ArrayList<>(ClassifiedChange.classifyAll(
+                settingChanges(server, running, compiled, routes), reloads, cluster.version()));
         if (!settings.isEmpty()) {
             EncryptionChanges.between(running.settings(), compiled).ifPresent(settings::add);
         }
@@ -176,11 +204,16 @@ public final class ConfComparison {
      * Returns the settings in which a running configuration, or a server's report of it, differs from the compiled one.
      */
     static List<SettingChange> settingChanges(ServerModel server, ServerConf running, ConfBlock compiled) {
+        return settingChanges(server, running, compiled, RouteMatch.SUBSET);
+    }
+
+    private static List<SettingChange> settingChanges(
+            ServerModel server, ServerConf running, ConfBlock compiled, RouteMatch routes) {
         ConfBlock before = maskVariables(withIncludeCollapsed(running.settings(), compiled), compiled);
         if (!running.hasExplicitName()) {
             before.put("server_name", running.name(), null);
         }
-        ConfBlock routed = withEquivalentRoutes(before, server, compiled);
+        ConfBlock routed = withEquivalentRoutes(before, server, compiled, routes);
         return running.isReported() ? compareReported(routed, compiled) : SettingChanges.between(routed, compiled);
     }
 
@@ -228,9 +261,10 @@ public final class ConfComparison {
      * equivalent, because servers learn the other routes from each other unless {@code no_advertise} is set. A server
      * ignores the route to itself (2.9 to 2.15).
      */
-    private static ConfBlock withEquivalentRoutes(ConfBlock running, ServerModel server, ConfBlock compiled) {
+    private static ConfBlock withEquivalentRoutes(
+            ConfBlock running, ServerModel server, ConfBlock compiled, RouteMatch routes) {
         ConfBlock cluster = running.block("cluster");
-        boolean learnsRoutes = !Boolean.TRUE.equals(cluster.get("no_advertise"));
+        boolean allowsSubset = routes == RouteMatch.SUBSET && !Boolean.TRUE.equals(cluster.get("no_advertise"));
         if (!(compiled.block("cluster").get("routes") instanceof List<?> all)
                 || !(cluster.getOrDefault("routes", List.of()) instanceof List<?> urls)) {
             return running;
@@ -240,7 +274,7 @@ public final class ConfComparison {
                 .toList();
         String ownRoute = "nats://" + server.routeAddress();
         boolean same =
-                containsAllExcept(subset, all, ownRoute) && (learnsRoutes || containsAllExcept(all, subset, ownRoute));
+                containsAllExcept(subset, all, ownRoute) && (allowsSubset || containsAllExcept(all, subset, ownRoute));
         if (!same && urls.isEmpty()) {
             return running;
         }

@@ -2,11 +2,13 @@ package io.stretchc.change.diff;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.SshSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A changed key of {@code lifecycle}. A value is a command and its arguments, without secrets; it is empty if the key
@@ -40,6 +42,17 @@ public record LifecycleChange(
         values.put("install", lifecycle.install());
         values.put("revert", lifecycle.revert());
         values.put("set_aside", lifecycle.setAside());
+        SshSettings ssh = lifecycle.ssh();
+        values.put("user", asValue(ssh.user()));
+        values.put("port", asValue(ssh.port()));
+        values.put("service_user", asValue(ssh.serviceUser()));
+        values.put("secrets", asValue(ssh.secrets()));
+        values.put("binaries", asValue(ssh.binaries()));
+        values.put("unit", asValue(ssh.unit()));
         return values;
+    }
+
+    private static List<String> asValue(@Nullable Object setting) {
+        return setting == null ? List.of() : List.of(setting.toString());
     }
 }

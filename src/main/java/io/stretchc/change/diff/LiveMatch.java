@@ -60,12 +60,6 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
         if (difference.effect() == Effect.IMPOSSIBLE) {
             return difference;
         }
-        ServerChange merged = declared;
-        for (ClassifiedChange observed : difference.settings()) {
-            if (declared.settings().stream().noneMatch(known -> known.change().equals(observed.change()))) {
-                merged = merged.withSetting(observed);
-            }
-        }
-        return merged;
+        return declared.withSettings(difference.settings());
     }
 }

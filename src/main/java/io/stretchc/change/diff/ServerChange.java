@@ -78,6 +78,15 @@ public record ServerChange(
                     new ReloadTable.Verdict(/* isReloadable= */ false, "a new binary needs a restart"));
         }
 
+        /** Returns the change of a variable or a file whose content must not be shown. */
+        public static ClassifiedChange ofSecret(String name, boolean needsRestart) {
+            String basis =
+                    needsRestart ? "environment variables are only read at startup" : "a reload reads the file again";
+            return new ClassifiedChange(
+                    SettingChange.changed(name, "(on the host)", "(on this machine)"),
+                    new ReloadTable.Verdict(!needsRestart, basis));
+        }
+
         static List<ClassifiedChange> classifyAll(
                 List<SettingChange> changes, ReloadTable reloads, @Nullable ServerVersion version) {
             return changes.stream().map(c -> classify(c, reloads, version)).toList();
@@ -132,6 +141,17 @@ public record ServerChange(
         List<ClassifiedChange> all =
                 Stream.concat(settings.stream(), Stream.of(setting)).toList();
         return new ServerChange(name, cluster, combined, all, accountsChange, former);
+    }
+
+    /** Adds those of these changed settings that this change does not have yet. */
+    public ServerChange withSettings(List<ClassifiedChange> others) {
+        ServerChange merged = this;
+        for (ClassifiedChange other : others) {
+            if (settings.stream().noneMatch(known -> known.change().equals(other.change()))) {
+                merged = merged.withSetting(other);
+            }
+        }
+        return merged;
     }
 
     /** Returns the former server whose address this one takes, so that both cannot run at the same time. */

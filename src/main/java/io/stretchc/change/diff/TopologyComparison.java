@@ -93,6 +93,11 @@ public record TopologyComparison(
         return new ServerComparison(compiler, reloads, before.backbone(), after.backbone()).servers();
     }
 
+    /** Compares the configurations that regular servers run with a topology. */
+    public List<ServerChange> servers(List<ServerConf> running, ResolvedTopology after) {
+        return new ConfComparison(compiler, reloads, environment).installedServers(running, after);
+    }
+
     /** Compares the accounts of the backbone only. */
     public TopologyDiff.Accounts accounts(ResolvedTopology before, ResolvedTopology after) {
         var comparison = new ServerComparison(compiler, reloads, before.backbone(), after.backbone());

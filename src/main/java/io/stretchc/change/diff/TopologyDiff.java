@@ -1,10 +1,12 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.change.survival.SurvivalTable;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -70,6 +72,45 @@ public record TopologyDiff(
         List<ServerChange> others =
                 servers.stream().filter(s -> !unreachable.contains(s.name())).toList();
         return with(others, Stream.of(new Warning(new WarningCause.ServersUnreachable(unreachable))));
+    }
+
+    /** Adds that hosts have not installed, adopted or fenced these servers as the topology requires. */
+    public TopologyDiff withUnpreparedHosts(List<ServerLocation> unprepared) {
+        return unprepared.isEmpty()
+                ? this
+                : with(servers, Stream.of(new Warning(new WarningCause.HostsUnprepared(unprepared))));
+    }
+
+    /**
+     * Returns this difference with what the hosts add to it.
+     *
+     * @param fullyCompared the servers whose configuration files were read
+     */
+    public TopologyDiff withInspectedServers(List<ServerChange> changes, Set<ServerName> fullyCompared) {
+        var remaining = new ArrayList<Warning>();
+        for (Warning warning : warnings) {
+            if (warning.cause() instanceof WarningCause.PartlyCompared partly) {
+                List<ServerName> others = partly.servers().stream()
+                        .filter(server -> !fullyCompared.contains(server))
+                        .toList();
+                if (!others.isEmpty()) {
+                    remaining.add(new Warning(new WarningCause.PartlyCompared(others)));
+                }
+            } else {
+                remaining.add(warning);
+            }
+        }
+        return new TopologyDiff(
+                cluster,
+                runningVersion,
+                changes,
+                changedStandbys,
+                accounts,
+                streams,
+                lifecycle,
+                before,
+                after,
+                List.copyOf(remaining));
     }
 
     private TopologyDiff with(List<ServerChange> others, Stream<Warning> additionalWarnings) {

@@ -1,6 +1,7 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.UnreadableVariable;
 import io.stretchc.compiler.resolve.RouteAuthorization;
@@ -349,6 +350,23 @@ public sealed interface WarningCause {
         public String describe() {
             return Messages.format("""
                     Unreachable servers were not compared: %s.""", servers);
+        }
+    }
+
+    /** Hosts have not installed, adopted or fenced these servers as the topology requires. */
+    record HostsUnprepared(List<ServerLocation> servers) implements WarningCause {
+        @Override
+        public Kind kind() {
+            return Kind.MEMBERSHIP;
+        }
+
+        @Override
+        public String describe() {
+            List<String> labels = servers.stream()
+                    .map(server -> server.describe() + " on " + Messages.quote(server.host()))
+                    .toList();
+            return "Hosts are not prepared for a failover. These servers must be installed, adopted or fenced: "
+                    + String.join(", ", labels) + ".";
         }
     }
 

@@ -88,6 +88,7 @@ public final class ChangePlanner {
     private final Hosting hosting;
     private final ClusterSnapshot snapshot;
     private final ResolvedTopology target;
+    private final InstalledState installed;
     private final List<String> notices = new ArrayList<>();
 
     /**
@@ -96,6 +97,17 @@ public final class ChangePlanner {
      * @param target the topology to reach, with replacements in place of the servers that they replaced
      */
     public ChangePlanner(TopologyComparison comparison, PlanInput input, ResolvedTopology target, Hosting hosting) {
+        this(comparison, input, target, hosting, InstalledState.UNKNOWN);
+    }
+
+    /** Creates a planner that also knows what the hosts have installed. */
+    public ChangePlanner(
+            TopologyComparison comparison,
+            PlanInput input,
+            ResolvedTopology target,
+            Hosting hosting,
+            InstalledState installed) {
+        this.installed = installed;
         this.comparison = comparison;
         this.input = input;
         this.hosting = hosting;
@@ -117,7 +129,8 @@ public final class ChangePlanner {
         Differences differences = findDifferences(previous, scope, baseline);
         notices.addAll(baseline.notices());
 
-        List<ServerChange> changes = differences.servers().stream()
+        List<ServerChange> allChanges = installed.addSecretChanges(differences.servers());
+        List<ServerChange> changes = allChanges.stream()
                 .filter(change -> scope.includes(change.name()))
                 .toList();
         List<Refusal> refusals = findRefusals(changes);
@@ -134,7 +147,7 @@ public final class ChangePlanner {
         if (hosting == Hosting.LOCAL) {
             return resultOf(result);
         }
-        List<ServerChange> planned = differences.servers().stream()
+        List<ServerChange> planned = allChanges.stream()
                 .filter(change -> scenario.changes(change.name()))
                 .toList();
         Optional<String> unchecked = baseline.describeUnchecked(planned);
@@ -163,7 +176,7 @@ public final class ChangePlanner {
         noteManualStops(undeclaredServers().stream()
                 .filter(server -> !snapshot.meta().mayHaveMember(server))
                 .toList());
-        return resultOf(Planner.plan(input, new Scenario.Purge()));
+        return resultOf(Planner.plan(input, new Scenario.Purge(installed.undeclared())));
     }
 
     /**
@@ -253,7 +266,15 @@ public final class ChangePlanner {
                 failover removed [it|them], do not apply this plan: use `stretchc plan --rebuild SITE` instead.""", absent));
         }
         noteManualStops(scope.filter(undeclaredServers()));
-        return new Differences(comparison.servers(snapshot, target), List.of(), List.of(), List.of());
+        List<ServerChange> reported = comparison.servers(snapshot, target);
+        if (installed.files().isEmpty()) {
+            return new Differences(reported, List.of(), List.of(), List.of());
+        }
+        return new Differences(
+                baseline.changesFromHosts(installed.files(), installed.compareFiles(comparison, target), reported),
+                retaggedServers(),
+                installed.undeclared(),
+                List.of());
     }
 
     private Differences differencesFrom(ResolvedTopology previous, List<ServerChange> changes) {

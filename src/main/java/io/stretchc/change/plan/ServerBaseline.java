@@ -7,9 +7,9 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ObservedConfiguration;
@@ -164,6 +164,29 @@ final class ServerBaseline {
         return changes;
     }
 
+    /**
+     * Returns the changes of all servers, given the files that a driver has read from their hosts.
+     *
+     * @param ofFiles how those files differ from the target
+     * @param reported the changes that the reports of the servers show, which count for the other servers
+     */
+    List<ServerChange> changesFromHosts(
+            List<ServerConf> files, Map<ServerName, ServerChange> ofFiles, List<ServerChange> reported) {
+        var digests = new HashMap<String, @Nullable String>();
+        files.forEach(file -> digests.put(file.name(), file.digest()));
+        var changes = new ArrayList<ServerChange>();
+        for (ServerChange change : reported) {
+            ServerChange ofFile = ofFiles.get(change.name());
+            if (ofFile == null) {
+                changes.add(change);
+            } else {
+                changes.add(correctByDigest(ofFile, digests.get(change.name().text())));
+                confirmed.add(change.name());
+            }
+        }
+        return changes;
+    }
+
     private ServerChange correctByDigest(ServerChange declared, @Nullable String fileDigest) {
         ServerName server = declared.name();
         LiveMatch live = againstTarget.get(server);
@@ -186,9 +209,8 @@ final class ServerBaseline {
         return contradicts(live) ? live.addTo(declared) : declared;
     }
 
-    /** A topology that accepts IV108 declares that its servers run other files than the compiled ones. */
     private boolean contradicts(LiveMatch match) {
-        boolean acceptsOtherDigests = target.source().accepted().contains(Invariant.IV108.name());
+        boolean acceptsOtherDigests = target.source().acceptsOtherConfigurations();
         return match.verdict() == Verdict.CONTRADICTED && !(acceptsOtherDigests && match.differsOnlyByDigest());
     }
 

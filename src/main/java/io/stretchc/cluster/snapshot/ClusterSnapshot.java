@@ -344,4 +344,10 @@ public record ClusterSnapshot(
     public Optional<ServerVersion> release() {
         return oldestVersion();
     }
+
+    /** Returns the snapshot of a cluster of which no server runs. It says nothing about members and streams. */
+    public static ClusterSnapshot ofStoppedCluster(ClusterModel declared) {
+        var meta = new MetaGroup(0, List.of(), new MetaGroup.Now(null, List.of()));
+        return new ClusterSnapshot(declared.name(), declared.domain(), List.of(), meta, List.of(), List.of());
+    }
 }

@@ -38,7 +38,8 @@ public enum Invariant {
     IV404(Category.ENVIRONMENT, "Gateways and leaf nodes are connected"),
     IV405(Category.ENVIRONMENT, "Streams are below their limits"),
     IV406(Category.ENVIRONMENT, "No messages were removed before delivery"),
-    IV407(Category.ENVIRONMENT, "Streams and consumers are within their monitoring thresholds");
+    IV407(Category.ENVIRONMENT, "Streams and consumers are within their monitoring thresholds"),
+    IV408(Category.ENVIRONMENT, "The hosts are ready for a failover");
 
     private enum Category {
         /** IV1xx: servers and the meta group. */
@@ -84,6 +85,11 @@ public enum Invariant {
 
     boolean isUnknownIfStreamsAreUnobserved() {
         return category == Category.STREAMS;
+    }
+
+    /** Returns whether the invariant is about hosts, which no snapshot shows. */
+    public boolean needsHosts() {
+        return this == IV408;
     }
 
     /** Returns whether the invariant compares the cluster with a baseline snapshot. */

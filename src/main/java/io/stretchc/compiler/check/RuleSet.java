@@ -8,6 +8,7 @@ import io.stretchc.language.diag.Severity;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.syntax.SourceNode;
+import io.stretchc.language.topology.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,9 +37,6 @@ public final class RuleSet {
             new LameDuckRules(),
             MappingRules::check,
             new DurabilityRules());
-
-    /** The only {@code verify} invariant that a topology can accept: that servers run the compiled configurations. */
-    private static final String RUNNING_CONFIGURATION_CODE = "IV108";
 
     private RuleSet() {}
 
@@ -85,7 +83,7 @@ public final class RuleSet {
             Path path = entry.child("code");
             boolean used = accepted.stream().anyMatch(d -> d.code().name().equals(name));
             if (used
-                    || name.equals(RUNNING_CONFIGURATION_CODE)
+                    || name.equals(Topology.RUNNING_CONFIGURATION_CODE)
                     || name.isEmpty()
                     || topology.doubts().hasErrorAt(path)) {
                 return;

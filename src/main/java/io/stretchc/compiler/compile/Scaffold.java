@@ -7,6 +7,7 @@ import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -16,7 +17,20 @@ import java.util.Map;
  * @param sites the names of the sites
  * @param version the nats-server version
  */
-public record Scaffold(String cluster, List<String> sites, int serversPerSite, String version) {
+public record Scaffold(String cluster, List<String> sites, int serversPerSite, String version, Layout layout) {
+    /** Where the servers run. */
+    public enum Layout {
+        /** All on this machine, with consecutive ports. */
+        ONE_MACHINE,
+        /** Each on a host of its own, with TLS, for the ssh driver. Standby servers share these hosts. */
+        SSH_HOSTS
+    }
+
+    public Scaffold(String cluster, List<String> sites, int serversPerSite, String version) {
+        this(cluster, sites, serversPerSite, version, Layout.ONE_MACHINE);
+    }
+
+    private static final int DEFAULT_PORT_OFFSET = 2;
     private static final int FIRST_CLIENT_PORT = 4220;
     private static final int FIRST_CLUSTER_PORT = 6220;
     private static final int FIRST_MONITOR_PORT = 8220;
@@ -30,13 +44,24 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
         return templates
                 .scaffold()
                 .render(Map.of(
-                        "cluster", cluster,
-                        "version", version,
-                        "sync", hasSyncInterval,
-                        "count", Messages.formatCount(sites.size(), "site"),
-                        "sites", siteValues(),
-                        "replicas", replicas,
-                        "first", sites.get(0)));
+                        "cluster",
+                        cluster,
+                        "version",
+                        version,
+                        "sync",
+                        hasSyncInterval,
+                        "count",
+                        Messages.formatCount(sites.size(), "site"),
+                        "sites",
+                        siteValues(),
+                        "replicas",
+                        replicas,
+                        "ssh",
+                        layout == Layout.SSH_HOSTS,
+                        "context_tls",
+                        layout == Layout.SSH_HOSTS ? ", tls_ca: secrets/ca.crt" : "",
+                        "first",
+                        sites.get(0)));
     }
 
     /**
@@ -53,11 +78,18 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
             var servers = new ArrayList<Object>();
             for (int i = 1; i <= serversPerSite; i++, index++) {
                 servers.add(Map.of(
-                        "name", site + "_" + i,
-                        "client", FIRST_CLIENT_PORT + index,
-                        "cluster", FIRST_CLUSTER_PORT + index,
-                        "monitor", FIRST_MONITOR_PORT + index,
-                        "group", 1 + Math.min(((i - 1) * sites.size() + siteIndex) / SERVERS_PER_GROUP, groups - 1)));
+                        "name",
+                        site + "_" + i,
+                        "host",
+                        hostName(site, i),
+                        "client",
+                        FIRST_CLIENT_PORT + index,
+                        "cluster",
+                        FIRST_CLUSTER_PORT + index,
+                        "monitor",
+                        FIRST_MONITOR_PORT + index,
+                        "group",
+                        1 + Math.min(((i - 1) * sites.size() + siteIndex) / SERVERS_PER_GROUP, groups - 1)));
             }
             result.add(Map.of(
                     "name",
@@ -90,16 +122,23 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
         String nextSite = sites.get((site + 1) % sites.size());
         var lines = new ArrayList<String>();
         for (int i = 1; i <= needed; i++) {
-            int port = members + site * needed + i - 1;
+            boolean hasOwnHosts = layout == Layout.SSH_HOSTS;
+            int port =
+                    hasOwnHosts ? DEFAULT_PORT_OFFSET + 1 + (i - 1) / serversPerSite : members + site * needed + i - 1;
+            String host = hasOwnHosts ? ", host: " + hostName(sites.get(site), 1 + (i - 1) % serversPerSite) : "";
             String identity = technique == Technique.STAND_INS
                     ? "for: " + nextSite + "_" + i
                     : "name: " + sites.get(site) + "_" + (serversPerSite + i);
-            lines.add("  - { " + identity + ", ports: { client: " + (FIRST_CLIENT_PORT + port) + ", cluster: "
+            lines.add("  - { " + identity + host + ", ports: { client: " + (FIRST_CLIENT_PORT + port) + ", cluster: "
                     + (FIRST_CLUSTER_PORT + port) + ", monitor: " + (FIRST_MONITOR_PORT + port) + " } }");
         }
         if (!lines.isEmpty()) {
             lines.add(0, technique == Technique.STAND_INS ? "stand_ins:" : "arbiters:");
         }
         return lines;
+    }
+
+    private static String hostName(String site, int number) {
+        return site.toLowerCase(Locale.ROOT).replace('_', '-') + "-" + number + ".example.com";
     }
 }

@@ -21,4 +21,9 @@ public final class TagsLine {
                         configuration.substring(0, matcher.end(1)) + line + configuration.substring(matcher.end()))
                 : Optional.empty();
     }
+
+    /** Returns a configuration that includes another one, with a last line that overrides the included tags. */
+    public static String overrideTags(String configuration, List<String> tags) {
+        return configuration.replaceAll("(?m)^server_tags: .*\\n", "") + "server_tags: " + ConfText.quoted(tags) + "\n";
+    }
 }

@@ -139,7 +139,8 @@ public record ServerModel(
         return expandPlaceholders(text, name.text(), site);
     }
 
-    static String expandPlaceholders(String text, String server, @Nullable SiteName site) {
+    /** Replaces the placeholders with the given values. */
+    public static String expandPlaceholders(String text, String server, @Nullable SiteName site) {
         return text.replace("{server}", server).replace("{site}", site == null ? "" : site.text());
     }
     /** Returns the path of its configuration, below the directory of the cluster. */

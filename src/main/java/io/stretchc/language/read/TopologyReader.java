@@ -19,6 +19,7 @@ import io.stretchc.language.topology.ServerSpec;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.SshSettings;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
@@ -230,6 +231,7 @@ public final class TopologyReader {
         Lifecycle.Kind kind = switch (fields.getString("kind", "manual")) {
             case "process" -> Lifecycle.Kind.PROCESS;
             case "command" -> Lifecycle.Kind.COMMAND;
+            case "ssh" -> Lifecycle.Kind.SSH;
             default -> Lifecycle.Kind.MANUAL;
         };
         return new Lifecycle(
@@ -241,6 +243,17 @@ public final class TopologyReader {
                 fields.getStrings("deploy"),
                 fields.getStrings("install"),
                 fields.getStrings("revert"),
-                fields.getStrings("set_aside"));
+                fields.getStrings("set_aside"),
+                readSshSettings(fields));
+    }
+
+    private static SshSettings readSshSettings(Fields fields) {
+        return new SshSettings(
+                fields.getString("user"),
+                fields.getInteger("port"),
+                fields.getString("service_user", SshSettings.DEFAULT.serviceUser()),
+                fields.getString("secrets", SshSettings.DEFAULT.secrets()),
+                fields.getString("binaries"),
+                fields.getString("unit"));
     }
 }

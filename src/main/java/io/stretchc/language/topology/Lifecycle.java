@@ -3,7 +3,7 @@ package io.stretchc.language.topology;
 import java.util.List;
 
 /**
- * How {@code apply} operates servers: manually, as local processes, or through commands. Each command is a list of
+ * How {@code apply} operates servers: manually, as local processes, through commands, or over SSH. Each command is a list of
  * arguments; if it is empty, the operation becomes a manual step.
  */
 public record Lifecycle(
@@ -15,7 +15,22 @@ public record Lifecycle(
         List<String> deploy,
         List<String> install,
         List<String> revert,
-        List<String> setAside) {
+        List<String> setAside,
+        SshSettings ssh) {
+    /** Creates a lifecycle that does not use SSH. */
+    public Lifecycle(
+            Kind kind,
+            List<String> start,
+            List<String> stop,
+            List<String> copy,
+            List<String> reload,
+            List<String> deploy,
+            List<String> install,
+            List<String> revert,
+            List<String> setAside) {
+        this(kind, start, stop, copy, reload, deploy, install, revert, setAside, SshSettings.DEFAULT);
+    }
+
     /** The default: every operation is a manual step. */
     public static final Lifecycle MANUAL = new Lifecycle(
             Kind.MANUAL, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
@@ -38,6 +53,7 @@ public record Lifecycle(
     public enum Kind {
         MANUAL,
         PROCESS,
-        COMMAND
+        COMMAND,
+        SSH
     }
 }

@@ -25,6 +25,8 @@ public record Topology(
         Tls tls,
         Lifecycle lifecycle,
         List<String> accepted) {
+    /** The only {@code verify} invariant that a topology can accept: that servers run the compiled configurations. */
+    public static final String RUNNING_CONFIGURATION_CODE = "IV108";
 
     public Optional<Site> site(@Nullable SiteName name) {
         return sites.stream().filter(s -> s.name().equals(name)).findFirst();
@@ -79,5 +81,10 @@ public record Topology(
                 tls,
                 lifecycle,
                 accepted);
+    }
+
+    /** Returns whether the topology accepts IV108: its servers run other files than the compiled ones. */
+    public boolean acceptsOtherConfigurations() {
+        return accepted().contains(RUNNING_CONFIGURATION_CODE);
     }
 }

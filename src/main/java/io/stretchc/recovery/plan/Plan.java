@@ -10,6 +10,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.release.KnownVersions;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,11 @@ public record Plan(
         return new Plan(
                 new Scenario.Converge(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 input.topology().backbone().name(),
-                input.snapshot().oldestVersion().orElseGet(KnownVersions::newest),
+                input.snapshot()
+                        .oldestVersion()
+                        .or(() ->
+                                Optional.ofNullable(input.topology().backbone().version()))
+                        .orElseGet(KnownVersions::newest),
                 input.source(),
                 input.fingerprint(),
                 new Strategy(null, reason),

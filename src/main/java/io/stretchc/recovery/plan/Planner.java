@@ -17,6 +17,7 @@ import io.stretchc.recovery.plan.failback.ReturnPlanner;
 import io.stretchc.recovery.plan.failover.BridgePlanner;
 import io.stretchc.recovery.plan.failover.FallbackPlanner;
 import io.stretchc.recovery.plan.failover.RecoverPlanner;
+import io.stretchc.recovery.plan.hosts.StartPlanner;
 import io.stretchc.recovery.plan.maintenance.EvacuatePlanner;
 import io.stretchc.recovery.plan.maintenance.PurgePlanner;
 import io.stretchc.recovery.plan.maintenance.RefillPlanner;
@@ -172,6 +173,17 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     public PlanResult evacuate(Scenario.Evacuate scenario) {
         PlanningContext context = contextWithRunningNames();
         return planIfAllowed(Purpose.EVACUATE, context, () -> new EvacuatePlanner(context, scenario));
+    }
+
+    @Override
+    public PlanResult start(Scenario.Start scenario) {
+        return new StartPlanner(new PlanningContext(input, scenario.site()), scenario).plan();
+    }
+
+    /** Such a plan has only the steps that {@code HostSteps} adds. */
+    @Override
+    public PlanResult updateHosts(Scenario.UpdateHosts scenario) {
+        return new PlanResult.NothingToDo("The cluster needs no change.");
     }
 
     private PlanningContext contextForSite(SiteName site) {

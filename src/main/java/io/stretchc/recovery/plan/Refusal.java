@@ -149,6 +149,10 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
         UNKNOWN_SERVER,
         /** The simulator found that the present state does not meet a precondition of the plan. */
         PRECONDITION_UNMET,
+        /** The plan needs a host that could not be inspected. */
+        HOST_UNREACHABLE,
+        /** A host has a store of a server that the driver has not installed. */
+        UNMANAGED_STORE,
         /** A running cluster cannot take the change of the topology. */
         UNSUPPORTED_CHANGE
     }

@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -110,6 +111,16 @@ public sealed interface Scenario {
     /** Returns the servers that the plan drains, so that they can be stopped afterwards. */
     default List<ServerName> relieved() {
         return List.of();
+    }
+
+    /** Returns whether the plan comes from the state of the hosts, and may begin while no server runs. */
+    default boolean isPlannedFromHosts() {
+        return false;
+    }
+
+    /** Returns whether the plan creates the cluster on empty hosts. */
+    default boolean isFirstDeployment() {
+        return false;
     }
 
     /** Calls the visitor's method for this kind of scenario. */
@@ -618,6 +629,58 @@ public sealed interface Scenario {
     }
 
     /**
+     * Starts servers whose hosts were inspected: for the first time, or with their stores after an outage.
+     *
+     * @param site the servers that stay down, on the operator's word; null if all hosts were inspected
+     */
+    @JsonTypeName("start")
+    record Start(
+            @JsonProperty("servers") List<ServerLocation> locations,
+
+            @JsonProperty("first_deployment") @Stored(optional = true)
+            boolean isFirstDeployment,
+
+            @JsonProperty("without") @Stored(optional = true) @Nullable
+            SiteName site)
+            implements Scenario {
+        @Override
+        public boolean isPlannedFromHosts() {
+            return true;
+        }
+
+        @Override
+        public String title() {
+            return isFirstDeployment
+                    ? "Deploy the cluster on empty hosts"
+                    : "Start " + Messages.formatCount(locations.size(), "stopped server");
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.start(this);
+        }
+    }
+
+    /** Prepares or fences servers on their hosts, and sends no request to the cluster. */
+    @JsonTypeName("update_hosts")
+    record UpdateHosts() implements Scenario {
+        @Override
+        public boolean isPlannedFromHosts() {
+            return true;
+        }
+
+        @Override
+        public String title() {
+            return "Update the hosts";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.updateHosts(this);
+        }
+    }
+
+    /**
      * A server that leaves, as the topology before declared it.
      *
      * @param configuration the text of its configuration
@@ -660,5 +723,14 @@ public sealed interface Scenario {
         R converge(Converge scenario);
 
         R evacuate(Evacuate scenario);
+
+        /** This method and the next have defaults, so that visitors of earlier versions still compile. */
+        default R start(Start scenario) {
+            throw new UnsupportedOperationException(scenario.word());
+        }
+
+        default R updateHosts(UpdateHosts scenario) {
+            throw new UnsupportedOperationException(scenario.word());
+        }
     }
 }

@@ -32,6 +32,8 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -143,6 +145,16 @@ record ActionCalls(
     @Override
     public Optional<Call> copyStores(CopyStores action) {
         return Optional.of(driverCalls().copyStores(action.serversToCopy()));
+    }
+
+    @Override
+    public Optional<Call> prepareServers(PrepareServers action) {
+        return Optional.of(driverCalls().prepare(action));
+    }
+
+    @Override
+    public Optional<Call> fenceServers(FenceServers action) {
+        return Optional.of(driverCalls().fence(action));
     }
 
     @Override

@@ -79,6 +79,8 @@ public final class ApplyFailure extends StretchcException {
         DRIVER_UNAVAILABLE,
         /** The driver predicts that a step would fail. */
         DRIVER_CANNOT_PERFORM_STEP,
+        /** A host that the plan touches did not pass the preflight check. */
+        HOST_NOT_READY,
         /** The path of the journal is not a regular file. */
         JOURNAL_NOT_A_FILE,
         /** Another process has the journal open. */

@@ -5,6 +5,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -72,6 +74,32 @@ public interface Driver {
      */
     default boolean revert(ServerName server) {
         return false;
+    }
+
+    /**
+     * Returns whether an operation watches the server, and may undo its change before it returns. A step then ends only
+     * after the operation, even if the cluster already shows its result.
+     */
+    default boolean mayRollBack() {
+        return false;
+    }
+
+    /**
+     * Returns whether an earlier run performed the action, and the driver undid it because the server did not come up.
+     * The restart that the cluster shows is then no evidence of the new configuration.
+     */
+    default boolean wasRolledBack(Action action) {
+        return false;
+    }
+
+    /** Installs servers on their hosts without starting them. Only plans for the {@code ssh} driver have this step. */
+    default Outcome prepare(PrepareServers action) {
+        return new Outcome.Failed("This driver cannot prepare hosts.");
+    }
+
+    /** Stops servers and keeps them from starting. Only plans for the {@code ssh} driver have this step. */
+    default Outcome fence(FenceServers action) {
+        return new Outcome.Failed("This driver cannot fence servers.");
     }
 
     /** Copies the store of a running server. */

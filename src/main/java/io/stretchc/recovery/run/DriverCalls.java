@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
@@ -11,6 +12,8 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -44,6 +47,17 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
             }
             return Reply.success(String.join("\n", results));
         });
+    }
+
+    Call prepare(PrepareServers action) {
+        return driverCall(
+                "prepare " + Messages.quoteAll(ServerLocation.names(action.preparedServers())),
+                () -> driver.prepare(action));
+    }
+
+    Call fence(FenceServers action) {
+        return driverCall(
+                "fence " + Messages.quoteAll(ServerLocation.names(action.fencedServers())), () -> driver.fence(action));
     }
 
     Call start(StartServer action) {

@@ -228,7 +228,7 @@ public final class ObservedProgress {
     private boolean isRepeated(Step step, Map<Subject, StepEffect> lastEffects) {
         StepEffect effect = effects.get(step.id());
         boolean isLastEffect = effect != null && effect.equals(lastEffects.get(effect.subject()));
-        return !step.action().serversToCopy().isEmpty() || (isReload(step.action()) && isLastEffect);
+        return step.action().changesOnlyHosts() || (isReload(step.action()) && isLastEffect);
     }
 
     private List<Entry> toEntries(Position position, Instant now) {

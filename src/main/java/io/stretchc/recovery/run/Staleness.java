@@ -153,10 +153,10 @@ public final class Staleness {
         return !steps.isEmpty() && steps.stream().allMatch(s -> isAlreadyDone(s, snapshot));
     }
 
-    /** Returns whether a step's postconditions hold. Copying stores changes nothing, so it never makes a plan stale. */
+    /** Returns whether a step's postconditions hold. A step that changes only hosts never makes a plan stale. */
     private static boolean isAlreadyDone(@Nullable Step step, ClusterSnapshot snapshot) {
         return step != null
-                && (!step.action().serversToCopy().isEmpty()
+                && (step.action().changesOnlyHosts()
                         || (!step.after().isEmpty() && step.after().stream().allMatch(c -> c.holds(snapshot))));
     }
 

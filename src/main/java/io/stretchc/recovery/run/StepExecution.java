@@ -15,6 +15,7 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -153,7 +154,7 @@ final class StepExecution {
     }
 
     private void requireRestartProof(ClusterSnapshot snapshot) {
-        if (!conditions.wasCalledByEarlierRun()) {
+        if (!conditions.wasCalledByEarlierRun() || session.setup.driver().wasRolledBack(step.action())) {
             reloadVerifier.restartProof(snapshot).ifPresent(conditions::addPostcondition);
         }
     }
@@ -185,8 +186,12 @@ final class StepExecution {
         boolean runsOldConfiguration =
                 reloadVerifier.observeAndCheckForOldConfiguration(snapshot); // must see every snapshot
         boolean needsCall = step.action().is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
+        boolean awaitsDriver = state == ExecutionState.CALLING
+                && step.action().is(Trait.NEEDS_DRIVER)
+                && session.setup.driver().mayRollBack();
         return conditions.hasPostconditions()
                 && !needsCall
+                && !awaitsDriver
                 && !runsOldConfiguration
                 && conditions.postconditionsHold(snapshot)
                 && !repairs.hasUnfinishedRepair(snapshot);
@@ -218,7 +223,7 @@ final class StepExecution {
         switch (step.action().completionEvidence()) {
             case OPERATOR_CONFIRMATION -> finish(How.SEEN);
             case STORE_COPIES -> acceptStoreCopies();
-            case REPLY -> acceptSuccessfulReply();
+            case REPLY, DRIVER_CHECK -> acceptSuccessfulReply();
             case INVARIANTS -> {
                 transitionTo(ExecutionState.VERIFYING);
                 verifyInvariants(snapshot, previous);

@@ -2,6 +2,7 @@ package io.stretchc.recovery.simulate;
 
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
@@ -24,6 +25,8 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -88,6 +91,24 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             if (!world.reachableServers().contains(name)) {
                 return refused(
                         ViolationCause.SERVER_UNAVAILABLE, name + " is unreachable, so its store cannot be backed up");
+            }
+        }
+        return new Done(world);
+    }
+
+    @Override
+    public Outcome prepareServers(PrepareServers action) {
+        return new Done(world);
+    }
+
+    /** Fencing must not stop a server that the cluster relies on. */
+    @Override
+    public Outcome fenceServers(FenceServers action) {
+        for (ServerLocation server : action.fencedServers()) {
+            Node node = findRunningServer(server.server());
+            if (node != null && node.role() == server.role()) {
+                return refused(
+                        ViolationCause.LOST_SERVER_RESPONDS, node.name() + " is up, although it is to be fenced");
             }
         }
         return new Done(world);

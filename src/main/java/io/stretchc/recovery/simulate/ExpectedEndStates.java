@@ -179,6 +179,19 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
     }
 
     @Override
+    public ExpectedEndState start(Scenario.Start starting) {
+        expectPeers(ServerGoal.RUNS);
+        return starting.isFirstDeployment()
+                ? endState(NO_STANDBY, FullyReplicated.ALL, Expectation.FULLY_CONVERGED)
+                : endState(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);
+    }
+
+    @Override
+    public ExpectedEndState updateHosts(Scenario.UpdateHosts update) {
+        return expectPeers(ServerGoal.STAYS).endState(ANY_STANDBY, FullyReplicated.CHANGED, Expectation.CHANGING);
+    }
+
+    @Override
     public ExpectedEndState evacuate(Scenario.Evacuate evacuate) {
         return expectPeers(ServerGoal.RUNS)
                 .endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);

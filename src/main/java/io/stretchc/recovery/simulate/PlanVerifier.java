@@ -6,6 +6,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +48,10 @@ public final class PlanVerifier {
             return result;
         }
         Plan plan = planned.plan();
-        SiteName site = plan.scenario().site();
-        World start = World.of(
-                input.snapshot(),
-                input.withFailureScope(site).withoutUnjoinedServers(site).topology());
+        World start = findStartWorld(input, plan.scenario()).orElse(null);
+        if (start == null) {
+            return result;
+        }
         Proof proof = prover.prove(start, plan);
         if (proof.holds()) {
             lastSafePlan = plan;
@@ -64,6 +65,23 @@ public final class PlanVerifier {
         }
         return new PlanResult.Refused(
                 List.of(refusalOf(start, plan, proof.violations().get(0))));
+    }
+
+    /**
+     * Returns the world before the plan. There is none for a plan that only updates hosts, or that starts a part of a
+     * stopped cluster: no Raft state is known then, and the plan neither changes members nor waits for a leader.
+     */
+    private static Optional<World> findStartWorld(PlanInput input, Scenario scenario) {
+        SiteName site = scenario.site();
+        if (!scenario.isPlannedFromHosts()) {
+            return Optional.of(World.of(
+                    input.snapshot(),
+                    input.withFailureScope(site).withoutUnjoinedServers(site).topology()));
+        }
+        if (scenario instanceof Scenario.Start start && site == null) {
+            return Optional.of(World.beforeStart(input.topology(), start.locations()));
+        }
+        return Optional.empty();
     }
 
     private static Optional<StatePrecondition> findCause(World start, Plan plan, Violation violation) {

@@ -43,7 +43,11 @@ final class StepOrderCheck extends SafetyCheck {
         checkOneChangeAtATime();
     }
 
+    /** A plan for stopped servers has no cluster to ask. {@code apply} inspects their hosts instead. */
     private void checkStartsWithCensus() {
+        if (trace.expected().scenario().isPlannedFromHosts()) {
+            return;
+        }
         boolean startsWithCensus = !trace.actions().isEmpty()
                 && trace.actions().get(0).is(CHECKS_REACHABILITY)
                 && (trace.lostSite() == null

@@ -1,6 +1,8 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -8,9 +10,11 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.KnownVersions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -51,6 +55,37 @@ public record World(
     /** Builds the world that a snapshot shows. Unreachable servers count as down. */
     public static World of(ClusterSnapshot snapshot, ResolvedTopology topology) {
         return new WorldReader(snapshot, topology).read();
+    }
+
+    /** Builds a world without streams in which these servers are the peers of the meta group, and all are stopped. */
+    static World beforeStart(ResolvedTopology topology, List<ServerLocation> servers) {
+        ClusterModel cluster = topology.backbone();
+        ServerVersion version = Objects.requireNonNullElseGet(cluster.version(), KnownVersions::newest);
+        var nodes = new TreeMap<ServerName, Node>();
+        var peers = new TreeSet<ServerName>();
+        cluster.all()
+                .filter(model -> servers.contains(ServerLocation.of(model)))
+                .forEach(model -> {
+                    nodes.put(
+                            model.name(),
+                            new Node(model.name(), model.site(), version, model.tags(), model.role(), Node.State.DOWN));
+                    if (model.votes()) {
+                        peers.add(model.name());
+                    }
+                });
+        var declaration = new Declaration(
+                Tag.normalize(cluster.uniqueTag().prefix()), new TreeSet<>(nodes.keySet()), topology.source());
+        var meta = new Meta(peers, peers.size(), peers, new TreeMap<>(), /* wasRescued= */ false, null);
+        return new World(
+                declaration,
+                nodes,
+                List.of(),
+                meta,
+                new TreeMap<>(),
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new TreeSet<>());
     }
 
     /** Returns the election rules of the cluster, which are those of its oldest running version. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -16,6 +17,8 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamAction.CreateStream;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * below, which return null or an empty list for the kinds that they do not apply to. Code that differs for every kind,
  * such as the effect in the simulator or the requests to a cluster, implements {@link Visitor}.
  */
-public sealed interface Action permits ClusterAction, Action.OnServer, StreamAction {
+public sealed interface Action permits ClusterAction, HostAction, Action.OnServer, StreamAction {
     /** Calls the visitor's method for this kind of action. */
     <R> R accept(Visitor<R> visitor);
 
@@ -192,6 +195,27 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
         return List.of();
     }
 
+    /** Returns the servers that the action installs on their hosts. */
+    default List<ServerLocation> preparedServers() {
+        return List.of();
+    }
+
+    /** Returns the version of nats-server with which the {@link #preparedServers} are installed. */
+    default Optional<ServerVersion> preparedVersion() {
+        return Optional.empty();
+    }
+
+    /** Returns the servers that the action stops and masks. */
+    default List<ServerLocation> fencedServers() {
+        return List.of();
+    }
+
+    /** Returns whether the action only works on hosts, so that no snapshot can show whether it was performed. */
+    default boolean changesOnlyHosts() {
+        return completionEvidence() == CompletionEvidence.STORE_COPIES
+                || completionEvidence() == CompletionEvidence.DRIVER_CHECK;
+    }
+
     /** Returns the peer that the action removes from the meta group. */
     default @Nullable Peer removedMetaPeer() {
         return null;
@@ -218,6 +242,8 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
         OPERATOR_CONFIRMATION,
         /** Copies of the stores, which the driver or the operator made, or which the operator declined. */
         STORE_COPIES,
+        /** The success of the driver, which has checked the result on the hosts. */
+        DRIVER_CHECK,
         /** A successful check of the cluster's invariants. */
         INVARIANTS
     }
@@ -255,6 +281,10 @@ public sealed interface Action permits ClusterAction, Action.OnServer, StreamAct
         R attestLost(AttestLost action);
 
         R copyStores(CopyStores action);
+
+        R prepareServers(PrepareServers action);
+
+        R fenceServers(FenceServers action);
 
         R startServer(StartServer action);
 

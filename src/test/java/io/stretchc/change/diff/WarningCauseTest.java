@@ -1,9 +1,11 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.change.survival.GroupOutcome;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.UnreadableVariable;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
@@ -54,6 +56,7 @@ class WarningCauseTest {
                 new WarningCause.RoutesDropped(),
                 new WarningCause.RoutesDroppedWithOtherSettings(),
                 new WarningCause.ServersUnreachable(servers),
+                new WarningCause.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
                 new WarningCause.RouteCredentialsChanged(),
                 new WarningCause.RouteCertificatesChanged(),
                 new WarningCause.RouteTlsSwitched(),

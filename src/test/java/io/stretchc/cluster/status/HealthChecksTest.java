@@ -91,7 +91,11 @@ final class HealthChecksTest {
         assertThat(findings.stream().filter(f -> f.verdict() == Verdict.UNKNOWN))
                 .extracting(Finding::invariant)
                 .containsExactly(Invariant.IV108);
-        assertThat(findings).extracting(Finding::invariant).containsExactlyInAnyOrder(Invariant.values());
+        assertThat(findings)
+                .extracting(Finding::invariant)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(Invariant.values())
+                        .filter(invariant -> !invariant.needsHosts())
+                        .toList());
         assertThat(findings).allSatisfy(f -> assertThat(f.evidence()).endsWith("."));
     }
 

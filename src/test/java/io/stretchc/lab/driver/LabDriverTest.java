@@ -3,7 +3,6 @@ package io.stretchc.lab.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.driver.LocalServersIT;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
 import io.stretchc.language.topology.ServerName;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses a lab whose binary is not executable, so no server runs; {@link LocalServersIT} runs real servers. */
+/** Uses a lab whose binary is not executable, so no server runs; {@code ServerRuntimesIT} runs real servers. */
 class LabDriverTest {
     private static final boolean REACHABLE = true;
     private static final ServerName SERVER = new ServerName("us_1");

@@ -93,6 +93,17 @@ public final class ClusterSteps {
                 .addWithReason("Checks that the expected servers are up before any change is made.");
     }
 
+    /** Adds the first two steps of a start without some servers, whose hosts could not be inspected. */
+    public void addAbsenceChecks() {
+        SiteName site = context.failureScope();
+        addCensus(new PreflightCheck(List.of(site)), List.of(), context.allNamesInSite(), "no absent server is listed");
+        sequence.draft("attest-" + site, new AttestLost(site))
+                .requires(new Unreachable(context.allNamesInSite()))
+                .manually("check directly that the servers are down, and that the cluster has not failed over to them")
+                .addWithReason("If the cluster has failed over to the absent servers, only their hosts have the record"
+                        + " of it. Starting the others would then cause split-brain.");
+    }
+
     /** Adds a safety copy of the stores that hold the last replicas of streams. */
     public void addStoreCopies(List<ServerName> servers) {
         sequence.draft("copy-stores", new CopyStores(servers))

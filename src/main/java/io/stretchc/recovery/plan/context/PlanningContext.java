@@ -86,7 +86,9 @@ public final class PlanningContext {
         topology = input.topology().source();
         declaredStreams = new DeclaredStreamIndex(input.topology());
         snapshot = input.snapshot().withMemberNames(input.topology().everyName());
-        version = snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since());
+        version = snapshot.oldestVersion()
+                .or(() -> Optional.ofNullable(cluster().version()))
+                .orElse(ServerFact.SUPPORTED.since());
         census = Census.of(snapshot, Census.ExpectedServers.of(input.topology()));
 
         cluster().standbys().stream()

@@ -1,0 +1,134 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveHosts;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.ssh.HostException;
+import io.stretchc.driver.ssh.HostLock;
+import io.stretchc.driver.ssh.SshHosts;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The hosts of one run of {@code apply}: their inspection, their lock and their checks. Only the ssh driver has any. */
+final class ApplyHosts implements AutoCloseable {
+    private final Console console;
+    private final Plan plan;
+    private final LiveTopology topology;
+    private @Nullable HostLock lock;
+
+    /** Begins to inspect the hosts. */
+    ApplyHosts(Console console, Plan plan, LiveTopology declared, Path file) {
+        this.console = console;
+        this.plan = plan;
+        if (LiveHosts.areUsedBy(declared)) {
+            LiveHosts hosts = LiveHosts.inspect(console, declared.topology(), file.toString());
+            hosts.ssh()
+                    .addHosts(plan.scenario().former().stream()
+                            .map(Scenario.Former::host)
+                            .toList());
+            topology = declared.withHosts(hosts);
+        } else {
+            topology = declared;
+        }
+    }
+
+    LiveTopology topology() {
+        return topology;
+    }
+
+    /** Takes the lock of a plan that may begin while the cluster is down. */
+    void lock() throws ApplyFailure {
+        SshHosts hosts = requireHosts().ssh();
+        try {
+            lock = hosts.lock().orElseThrow(() -> ApplyFailure.refused(Reason.LOCK_HELD, """
+                    another apply is working on the hosts
+
+                    No changes were made. Wait until it has finished, then run this command again."""));
+        } catch (HostException e) {
+            requireHosts().warnOfUnreachableHosts("the lock cannot be taken");
+            throw new ApplyFailure(
+                    ApplyFailure.Kind.UNREACHABLE,
+                    Reason.LOCK_UNKNOWN,
+                    "cannot lock the hosts\n\nNo changes were made. " + e.getMessage());
+        }
+        hosts.refreshAll(); // The previous holder may have changed them until now.
+    }
+
+    /** Refuses to start servers if the hosts have changed in a way that forbids it. */
+    void checkStartIsSafe() throws ApplyFailure {
+        if (plan.scenario() instanceof Scenario.Start start) {
+            Optional<Refusal> obstacle = requireHosts().diagnose().findObstacle(start);
+            if (obstacle.isPresent()) {
+                throw ApplyFailure.refused(
+                        Reason.PLAN_NO_LONGER_POSSIBLE,
+                        """
+                        the state of the hosts does not allow this plan
+
+                        No changes were made. %s %s""",
+                        obstacle.get().problem(),
+                        obstacle.get().remedy());
+            }
+        }
+    }
+
+    /** Checks every host that the remaining steps touch. A dry run is refused like any other. */
+    void runPreflight(ServerRuntime driver, Progress progress) throws ApplyFailure {
+        console.showActivity("Checking the hosts");
+        List<HostProblem> problems = driver.preflight(plan.steps().stream()
+                .filter(step -> !progress.isDone(step.id()))
+                .toList());
+        problems.stream()
+                .filter(problem -> !problem.blocksApply())
+                .forEach(problem -> console.say("Warning: " + problem.describe()));
+        List<HostProblem> obstacles =
+                problems.stream().filter(HostProblem::blocksApply).toList();
+        if (!obstacles.isEmpty()) {
+            throw ApplyFailure.refused(Reason.HOST_NOT_READY, """
+                    the hosts are not ready for this plan
+
+                    This run made no changes. Problems:%s
+
+                    Fix them, then run this command again.""", listProblems(obstacles));
+        }
+    }
+
+    /** Lists a problem that several hosts share only once. */
+    private static String listProblems(List<HostProblem> problems) {
+        var hostsByText = new LinkedHashMap<String, List<String>>();
+        problems.forEach(problem -> hostsByText
+                .computeIfAbsent(problem.text(), text -> new ArrayList<>())
+                .add(problem.host()));
+        return hostsByText.entrySet().stream()
+                .map(entry -> "\n  - " + Messages.quoteAll(entry.getValue()) + ": " + entry.getKey())
+                .collect(Collectors.joining());
+    }
+
+    private LiveHosts requireHosts() throws ApplyFailure {
+        return topology.hosts().orElseThrow(() -> ApplyFailure.refused(Reason.DRIVER_UNAVAILABLE, """
+                the plan is for hosts, but a lab runs this topology
+
+                Stop the lab with `stretchc lab down`, then run this command again."""));
+    }
+
+    @Override
+    public void close() {
+        if (lock != null) {
+            lock.close();
+        }
+        topology.hosts().ifPresent(LiveHosts::close);
+    }
+}

@@ -1,0 +1,104 @@
+package io.stretchc.application.plan;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LostServerCheck;
+import io.stretchc.application.session.SnapshotFile;
+import io.stretchc.backups.store.BackupException;
+import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.simulate.PlanVerifier;
+import io.stretchc.release.Technique;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Observes a cluster or reads its snapshot, and creates and simulates the plan for a goal. */
+final class ClusterPlanning {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterPlanning.class);
+
+    /** A result with the input that it was created from. */
+    record Result(PlanInput input, PlanResult result) {}
+
+    /** Servers that the plan treats as lost respond at their own addresses. */
+    static final class LostServersRunException extends StretchcException {
+        LostServersRunException(String message) {
+            super(Kind.REFUSED, message);
+        }
+    }
+
+    private final Console console;
+    private final PlanRequest request;
+    private final PlanVerifier verifier;
+    private final LiveTopology topology;
+    private final @Nullable Technique technique;
+    private final @Nullable String backups;
+    private @Nullable LostServerCheck lostServers;
+
+    ClusterPlanning(
+            Console console,
+            PlanRequest request,
+            PlanVerifier verifier,
+            LiveTopology topology,
+            @Nullable Technique technique,
+            @Nullable String backups) {
+        this.console = console;
+        this.request = request;
+        this.verifier = verifier;
+        this.topology = topology;
+        this.technique = technique;
+        this.backups = backups;
+    }
+
+    PlanInput observe() throws QueryFault, CredentialsException {
+        String snapshotFile = request.snapshot();
+        if (snapshotFile != null) {
+            SnapshotCodec.Reading.Good read = SnapshotFile.readWithFingerprint(snapshotFile, console);
+            return new PlanInput(topology.topology(), source(), read.snapshot(), read.fingerprint(), technique);
+        }
+        lostServers = new LostServerCheck(topology, request.connection().findCredentials(console, topology.topology()));
+        try (var live = new LiveSource(request.connection(), console, topology.topology())) {
+            return inputFor(topology.topology(), live.observe());
+        }
+    }
+
+    PlanInput inputFor(ResolvedTopology declared, ClusterSnapshot snapshot) {
+        return new PlanInput(declared, source(), snapshot, new SnapshotCodec().fingerprint(snapshot), technique);
+    }
+
+    /** A plan must not depend on the directory, which differs from machine to machine. */
+    private Plan.Source source() {
+        Path name = Path.of(request.file()).getFileName();
+        return new Plan.Source(name == null ? request.file() : name.toString(), topology.hash());
+    }
+
+    Result plan(PlanCreator.Goal goal, PlanInput observed) throws BackupException, LostServersRunException {
+        PlanInput input = backups == null ? observed : new PlanBackups(backups, console).addTo(observed);
+        console.showActivity("Creating the plan");
+        PlanResult result = goal.plan(topology, input);
+        if (!(result instanceof PlanResult.Planned planned)) {
+            return new Result(input, result);
+        }
+        LOG.debug(
+                "Planned `{}` with {} steps",
+                planned.plan().scenario().word(),
+                planned.plan().steps().size());
+        Optional<String> stillAlive =
+                lostServers == null ? Optional.empty() : lostServers.findRefusal(planned.plan(), input.snapshot());
+        if (stillAlive.isPresent()) {
+            throw new LostServersRunException(stillAlive.get());
+        }
+        console.showActivity("Simulating the plan");
+        return new Result(input, verifier.verify(input, result));
+    }
+}

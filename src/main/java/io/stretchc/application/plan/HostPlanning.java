@@ -1,0 +1,224 @@
+package io.stretchc.application.plan;
+
+import io.stretchc.application.plan.ClusterPlanning.LostServersRunException;
+import io.stretchc.application.plan.ClusterPlanning.Result;
+import io.stretchc.application.plan.RecommendationPresenter.Answers;
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveHosts;
+import io.stretchc.backups.store.BackupException;
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.driver.ssh.HostException;
+import io.stretchc.driver.ssh.ReturnChecks;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.hosts.HostDiagnosis;
+import io.stretchc.recovery.plan.hosts.HostDiagnosis.StartDecision;
+import io.stretchc.recovery.plan.hosts.HostSteps;
+import io.stretchc.recovery.simulate.PlanVerifier;
+import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates a plan from a cluster and its hosts. Unless the operator has chosen a scenario, the first of these applies:
+ *
+ * <ol>
+ *   <li>Servers that were declared lost are running: fence them.
+ *   <li>No server runs, or the first deployment is unfinished: deploy or start the cluster.
+ *   <li>Servers are stopped although they are still members: start them.
+ *   <li>The plan for the cluster, with the steps that its hosts need.
+ * </ol>
+ *
+ * <p>If servers that the operator declares lost still run behind a partition, the plan only fences them.
+ */
+record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning cluster, LiveHosts hosts) {
+    Result plan(PlanCreator.Goal goal)
+            throws QueryFault, CredentialsException, BackupException, LostServersRunException {
+        Answers answers = goal.findAnswers().orElse(null);
+        if (answers == null) {
+            return withHostSteps(cluster.plan(goal, cluster.observe()));
+        }
+        try {
+            return planNext(goal, answers);
+        } catch (QueryFault | CredentialsException e) {
+            Optional<Result> fromHosts = planWithoutCluster(answers);
+            if (fromHosts.isEmpty()) {
+                throw e;
+            }
+            return fromHosts.get();
+        } catch (LostServersRunException e) {
+            return fencePartitioned(answers).orElseThrow(() -> e);
+        } catch (CommandExitException e) {
+            Optional<Result> fencing = e.exit() == ExitCode.REFUSED // The cluster is split.
+                    ? fenceRunningLostServers().or(() -> fencePartitioned(answers))
+                    : Optional.empty();
+            return fencing.orElseThrow(() -> e);
+        }
+    }
+
+    private Result planNext(PlanCreator.Goal goal, Answers answers)
+            throws QueryFault, CredentialsException, BackupException, LostServersRunException {
+        PlanInput input = cluster.observe();
+        Optional<Result> urgent = fenceRunningLostServers();
+        if (urgent.isEmpty() && answers.equals(Answers.NONE)) {
+            urgent = resumeDeployment().or(this::fenceIfStillPartitioned).or(() -> startStoppedServers(input));
+        }
+        if (urgent.isPresent()) {
+            return urgent.get();
+        }
+        Result result = cluster.plan(goal, input);
+        if (!(result.result() instanceof PlanResult.Refused refused)) {
+            return orHostUpdate(result);
+        }
+        boolean isPartitioned =
+                refused.reasons().stream().anyMatch(refusal -> refusal.reason() == Refusal.Reason.PARTITIONED);
+        Optional<Result> fencing = isPartitioned ? fencePartitioned(answers) : Optional.empty();
+        return fencing.or(() -> fence(hosts.inventory().findUnfencedLostServers(), Cause.RETURNED))
+                .orElse(result);
+    }
+
+    /** Plans for a cluster that does not respond; empty if the hosts show that it runs, so that the error stands. */
+    private Optional<Result> planWithoutCluster(Answers answers) {
+        HostDiagnosis diagnosis = hosts.diagnose();
+        return fenceRunningLostServers()
+                .or(() -> diagnosis.isNothingRunning() || diagnosis.isDeploymentUnfinished()
+                        ? Optional.of(start(diagnosis.decideStart(findAbsent(answers))))
+                        : Optional.empty());
+    }
+
+    private Optional<Result> resumeDeployment() {
+        HostDiagnosis diagnosis = hosts.diagnose();
+        return diagnosis.isDeploymentUnfinished() ? Optional.of(start(diagnosis.decideStart(null))) : Optional.empty();
+    }
+
+    private static @Nullable SiteName findAbsent(Answers answers) {
+        List<String> names = answers.lost().isEmpty() ? answers.away() : answers.lost();
+        return names.isEmpty() ? null : FailureScope.encode(names);
+    }
+
+    private Result start(StartDecision decision) {
+        PlanInput input = inputWithoutCluster();
+        if (decision instanceof StartDecision.Impossible impossible) {
+            return new Result(input, new PlanResult.Refused(List.of(impossible.refusal())));
+        }
+        Scenario.Start scenario = ((StartDecision.Possible) decision).scenario();
+        return withHostSteps(new Result(input, Planner.plan(input.withFailureScope(scenario.site()), scenario)));
+    }
+
+    /**
+     * With a meta leader, its list of peers says who may start, and the plan is that of returning servers. Otherwise,
+     * the hosts must agree that nobody was declared lost.
+     */
+    private Optional<Result> startStoppedServers(PlanInput input) {
+        HostDiagnosis diagnosis = hosts.diagnose();
+        List<ServerName> stopped = ServerLocation.names(diagnosis.findStoppedServers());
+        ClusterSnapshot snapshot = input.snapshot().withMemberNames(stopped);
+        if (stopped.isEmpty() || stopped.stream().anyMatch(server -> !diagnosis.mayRejoin(server, snapshot))) {
+            return Optional.empty();
+        }
+        console.say(Messages.format("%s [is|are] stopped on [its host|their hosts].", stopped));
+        SiteName scope = FailureScope.encode(stopped);
+        PlanResult rejoin =
+                verifier.verify(input, Planner.plan(input.withFailureScope(scope), new Scenario.Return(scope)));
+        if (rejoin instanceof PlanResult.Planned) {
+            return Optional.of(withHostSteps(new Result(input, rejoin)));
+        }
+        StartDecision decision = diagnosis.decideStart(null);
+        boolean isQuorumLowered = snapshot.quorum() < snapshot.meta().majority();
+        return decision instanceof StartDecision.Possible && !isQuorumLowered
+                ? Optional.of(start(decision))
+                : Optional.empty();
+    }
+
+    private Optional<Result> fenceRunningLostServers() {
+        HostInventory inventory = hosts.inventory();
+        List<ServerLocation> lost = inventory.findUnfencedLostServers();
+        return lost.stream().anyMatch(server -> inventory.isInState(server, InstalledServer.State.RUNNING))
+                ? fence(lost, Cause.RETURNED)
+                : Optional.empty();
+    }
+
+    /** A failback would wait in vain for servers that cannot reach the cluster. */
+    private Optional<Result> fenceIfStillPartitioned() {
+        List<ServerLocation> lost = hosts.inventory().findUnfencedLostServers();
+        try {
+            return !lost.isEmpty() && new ReturnChecks(hosts.ssh()).isPartitioned(lost.get(0))
+                    ? fence(lost, Cause.RETURNED)
+                    : Optional.empty();
+        } catch (HostException e) {
+            throw new CommandExitException(ExitCode.UNREACHABLE, e.getMessage());
+        }
+    }
+
+    private Optional<Result> fencePartitioned(Answers answers) {
+        return answers.lost().isEmpty()
+                ? Optional.empty()
+                : fence(hosts.diagnose().findRunningServers(FailureScope.encode(answers.lost())), Cause.PARTITIONED);
+    }
+
+    private Optional<Result> fence(List<ServerLocation> servers, Cause cause) {
+        if (servers.isEmpty()) {
+            return Optional.empty();
+        }
+        console.say(Messages.format(
+                "%s must be fenced first. After this plan, run the same `plan` command again.",
+                ServerLocation.names(servers)));
+        PlanInput input = inputWithoutCluster();
+        return Optional.of(
+                new Result(input, new PlanResult.Planned(hostSteps(input).planFencing(servers, cause))));
+    }
+
+    private Result withHostSteps(Result planning) {
+        PlanInput input = planning.input();
+        if (planning.result() instanceof PlanResult.Planned planned) {
+            if (planned.plan().scenario().changesTopology()) {
+                warnOfUnreachableHosts();
+            }
+            return new Result(
+                    input,
+                    verifier.verify(
+                            input, new PlanResult.Planned(hostSteps(input).addTo(planned.plan()))));
+        }
+        return planning;
+    }
+
+    /** A cluster that matches its topology may still have hosts that do not. */
+    private Result orHostUpdate(Result planning) {
+        if (!(planning.result() instanceof PlanResult.NothingToDo)) {
+            return withHostSteps(planning);
+        }
+        warnOfUnreachableHosts();
+        Plan update = hostSteps(planning.input()).planUpdate();
+        return update.isEmpty() ? planning : new Result(planning.input(), new PlanResult.Planned(update));
+    }
+
+    private void warnOfUnreachableHosts() {
+        hosts.warnOfUnreachableHosts("only what their servers report was compared");
+    }
+
+    private HostSteps hostSteps(PlanInput input) {
+        return new HostSteps(input, hosts.inventory(), hosts::findOutdated);
+    }
+
+    private PlanInput inputWithoutCluster() {
+        return cluster.inputFor(
+                hosts.topology(),
+                ClusterSnapshot.ofStoppedCluster(hosts.topology().backbone()));
+    }
+}

@@ -1,0 +1,77 @@
+package io.stretchc.application.session;
+
+import io.stretchc.change.survival.SiteLossTables;
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.status.Finding;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.Verdict;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.ssh.HostPreflight;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.PlanResult;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks for each site whether its failover could start now: the hosts must pass the preflight check of that plan. */
+public record FailoverReadiness(LiveHosts hosts) {
+    /** Returns at least one finding of {@link Invariant#IV408} for each site. */
+    public List<Finding> check(ResolvedTopology topology) {
+        var findings = new ArrayList<Finding>();
+        SiteLossTables.withPlans(LiveHosts.withDerivedStandbys(topology))
+                .recoveries()
+                .forEach((site, recovery) -> {
+                    String subject = "loss of site " + Messages.sanitize(site.text());
+                    List<String> problems = findProblems(topology, site, recovery);
+                    if (problems.isEmpty()) {
+                        findings.add(
+                                new Finding(Invariant.IV408, subject, Verdict.HOLDS, "The failover could start now."));
+                    }
+                    problems.forEach(
+                            problem -> findings.add(new Finding(Invariant.IV408, subject, Verdict.BROKEN, problem)));
+                });
+        if (findings.isEmpty()) {
+            findings.add(new Finding(
+                    Invariant.IV408,
+                    "cluster",
+                    Verdict.UNKNOWN,
+                    "The topology has no failover: it needs two sites and `server_version`."));
+        }
+        return findings;
+    }
+
+    private List<String> findProblems(ResolvedTopology topology, SiteName site, PlanResult recovery) {
+        if (recovery instanceof PlanResult.Refused refused) {
+            return List.of(refused.reasons().get(0).problem());
+        }
+        var problems = new ArrayList<String>();
+        HostInventory inventory = hosts.inventory();
+        for (ServerModel server : topology.backbone().servers()) {
+            boolean isLost = site.equals(server.site());
+            String cause = inventory.unreachable().get(server.host());
+            if (!isLost && cause != null) {
+                problems.add(new HostProblem(server.host(), HostProblem.Kind.ACCESS, cause).describe());
+            } else if (isLost
+                    && cause == null
+                    && inventory
+                            .find(ServerLocation.of(server))
+                            .filter(InstalledServer::isManaged)
+                            .isEmpty()) {
+                problems.add(Messages.format(
+                        "Server `%s` has no boot check, so it would start again after its site was declared lost.",
+                        server.name()));
+            }
+        }
+        if (recovery instanceof PlanResult.Planned planned) {
+            new HostPreflight(hosts.ssh(), planned.plan())
+                    .check(planned.plan().steps()).stream()
+                            .filter(HostProblem::blocksApply)
+                            .forEach(problem -> problems.add(problem.describe()));
+        }
+        return problems.stream().distinct().toList();
+    }
+}

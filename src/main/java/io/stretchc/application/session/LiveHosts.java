@@ -1,0 +1,197 @@
+package io.stretchc.application.session;
+
+import io.stretchc.binary.HostBinaries;
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.plan.InstalledState;
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.host.StoreDirectory;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.check.DerivedStandbys;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.ConfigDigest;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.ssh.HostException;
+import io.stretchc.driver.ssh.InstalledConfigurations;
+import io.stretchc.driver.ssh.SshHosts;
+import io.stretchc.importer.ServerConf;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.hosts.HostDiagnosis;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The hosts of a cluster that uses the {@code ssh} driver, for the duration of one command. */
+public final class LiveHosts implements AutoCloseable {
+    private final Console console;
+    private final ResolvedTopology topology;
+    private final SshHosts hosts;
+    private final InstalledConfigurations installed;
+
+    private LiveHosts(Console console, ResolvedTopology topology, SshHosts hosts) {
+        this.console = console;
+        this.topology = topology;
+        this.hosts = hosts;
+        this.installed = new InstalledConfigurations(hosts);
+    }
+
+    /** Returns whether a topology has hosts to inspect. A lab replaces them. */
+    public static boolean areUsedBy(LiveTopology topology) {
+        return topology.topology().source().lifecycle().kind() == Lifecycle.Kind.SSH
+                && topology.localCluster().isEmpty();
+    }
+
+    /** Begins to inspect the hosts of the servers, and of the standby servers that the declared version needs. */
+    public static LiveHosts inspectWithDerivedStandbys(Console console, ResolvedTopology topology, String file) {
+        return inspect(console, withDerivedStandbys(topology), file);
+    }
+
+    static ResolvedTopology withDerivedStandbys(ResolvedTopology topology) {
+        ServerVersion version = topology.backbone().version();
+        return version == null ? topology : topology.withStandbys(new DerivedStandbys(topology, version).all());
+    }
+
+    /**
+     * Begins to inspect the hosts of a topology.
+     *
+     * @param file the topology file, against whose directory the paths of {@code lifecycle} are resolved
+     */
+    public static LiveHosts inspect(Console console, ResolvedTopology topology, String file) {
+        try {
+            Path directory = Objects.requireNonNullElse(Path.of(file).getParent(), Path.of(""));
+            String releases = topology.source().lifecycle().ssh().binaries();
+            var binaries = new HostBinaries(
+                    console.environment(),
+                    console::say,
+                    console.clock()::now,
+                    releases == null ? null : directory.resolve(releases));
+            var workstation =
+                    new SshHosts.Workstation(console.environment(), directory, binaries::find, console.clock()::now);
+            return new LiveHosts(
+                    console, topology, new SshHosts(topology, new ConfigCompiler(Resources.templates()), workstation));
+        } catch (IOException e) {
+            throw CommandExitException.cannotWrite(System.getProperty("java.io.tmpdir"), e);
+        } catch (InvalidPathException e) {
+            throw new CommandExitException(
+                    ExitCode.INVALID, "`lifecycle.secrets` or `lifecycle.binaries` is not a valid path");
+        }
+    }
+
+    public SshHosts ssh() {
+        return hosts;
+    }
+
+    /** Returns the topology with the standby servers whose hosts are inspected. */
+    public ResolvedTopology topology() {
+        return topology;
+    }
+
+    public HostInventory inventory() {
+        console.showActivity("Inspecting the hosts");
+        return hosts.inventory();
+    }
+
+    public HostDiagnosis diagnose() {
+        return new HostDiagnosis(topology, inventory());
+    }
+
+    /** Returns the servers that need to be prepared. Of derived standby servers, only those that the version needs. */
+    public List<ServerLocation> findOutdated(ServerVersion version) {
+        List<ServerModel> needed = new DerivedStandbys(topology, version).all();
+        try {
+            return installed.findOutdated(version).stream()
+                    .filter(server -> topology.backbone()
+                            .all()
+                            .anyMatch(model -> ServerLocation.of(model).equals(server)
+                                    && (!model.isDerived() || needed.contains(model))))
+                    .toList();
+        } catch (HostException e) {
+            throw new CommandExitException(ExitCode.INVALID, e.getMessage());
+        }
+    }
+
+    /** Reads what the running servers have installed. */
+    public InstalledState readInstalledState(ClusterSnapshot snapshot) {
+        try {
+            var files = new ArrayList<ServerConf>();
+            for (InstalledConfigurations.ConfigurationSource source : installed.findSources()) {
+                files.add(read(source));
+            }
+            var secrets = new TreeMap<ServerName, List<ServerChange.ClassifiedChange>>();
+            for (InstalledConfigurations.ChangedSecret secret : installed.findChangedSecrets()) {
+                secrets.computeIfAbsent(secret.server(), key -> new ArrayList<>())
+                        .add(ServerChange.ClassifiedChange.ofSecret(secret.settingName(), secret.needsRestart()));
+            }
+            return new InstalledState(files, secrets, findUndeclaredServers(snapshot));
+        } catch (ConfException | HostException e) {
+            throw new CommandExitException(ExitCode.INVALID, e.getMessage());
+        }
+    }
+
+    private ServerConf read(InstalledConfigurations.ConfigurationSource source) throws ConfException {
+        var reader = new ConfReader(source.files(), console.environment()::get);
+        ConfBlock settings = reader.read(
+                source.path(), Objects.requireNonNullElse(source.files().text(source.path()), ""));
+        return ServerConf.of(source.path(), source.server().text(), settings)
+                .withDigest(ConfigDigest.of(settings, reader).orElse(null));
+    }
+
+    /** Finds the running servers that the topology no longer has, also on hosts that it no longer has. */
+    private List<Scenario.Former> findUndeclaredServers(ClusterSnapshot snapshot) {
+        List<ServerName> undeclared = snapshot.ownClusterServers().stream()
+                .map(ServerState::name)
+                .filter(name -> topology.backbone()
+                        .all()
+                        .noneMatch(model -> model.name().equals(name)))
+                .toList();
+        if (undeclared.isEmpty()) {
+            return List.of();
+        }
+        hosts.addHosts(installed.findKnownHosts());
+        HostInventory inventory = inventory();
+        return inventory
+                .servers()
+                .filter(server -> server.isRunning()
+                        && undeclared.contains(server.location().server()))
+                .map(server -> new Scenario.Former(
+                        server.location().server(),
+                        server.location().role(),
+                        server.site(),
+                        server.location().host(),
+                        inventory
+                                .findData(server.location())
+                                .map(StoreDirectory::path)
+                                .orElse(""),
+                        "# The configuration is on the host."))
+                .toList();
+    }
+
+    /** Tells the operator of the hosts that could not be inspected, and what that means. */
+    public void warnOfUnreachableHosts(String impact) {
+        SortedMap<String, String> unreachable = inventory().unreachable();
+        if (!unreachable.isEmpty()) {
+            console.say(Messages.format(
+                    "Warning: %s could not be inspected, so %s. %s",
+                    unreachable.keySet(), impact, unreachable.get(unreachable.firstKey())));
+        }
+    }
+
+    @Override
+    public void close() {
+        hosts.close();
+    }
+}

@@ -1,0 +1,49 @@
+package io.stretchc.driver;
+
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
+import io.stretchc.platform.text.Messages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A finding of the preflight check.
+ *
+ * @param text the cause and the remedy, in sentences
+ */
+public record HostProblem(String host, Kind kind, String text) {
+    /** What was checked. */
+    public enum Kind {
+        ACCESS,
+        NOT_MANAGED,
+        FREE_SPACE,
+        PORT_IN_USE,
+        STORE_EMPTY,
+        BINARY,
+        VARIABLE,
+        FILE,
+        CERTIFICATE,
+        /** {@code nats-server -t} rejects the configuration. */
+        CONFIGURATION,
+        /** The step would replace a secret that the plan does not list. */
+        UNPLANNED_CHANGE,
+        CLOCK,
+        /** The host reaches no running server of another site. */
+        PARTITION,
+        /** A lost server is not fenced, and could take a returning one for evidence that it may start. */
+        UNFENCED_NEIGHBOUR
+    }
+
+    @FormatMethod
+    public static HostProblem of(String host, Kind kind, @FormatString String text, @Nullable Object... values) {
+        return new HostProblem(host, kind, Messages.format(text, values));
+    }
+
+    /** Returns whether a step would fail, or do what it must not. The other problems are warnings. */
+    public boolean blocksApply() {
+        return kind != Kind.CLOCK && kind != Kind.PARTITION && kind != Kind.UNFENCED_NEIGHBOUR;
+    }
+
+    public String describe() {
+        return "Host " + Messages.quote(host) + ": " + text;
+    }
+}

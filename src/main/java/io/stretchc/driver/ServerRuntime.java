@@ -1,0 +1,25 @@
+package io.stretchc.driver;
+
+import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.steps.Step;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The interface of all built-in drivers. It adds to the public {@link Driver} what {@code apply} asks before the first
+ * step. {@code ServerRuntimeContract} tests each implementation for the capabilities that it declares.
+ */
+public interface ServerRuntime extends Driver {
+    /** Returns what this runtime does without the operator. */
+    Set<Capability> capabilities();
+
+    /** Checks the hosts that these steps will touch, and leaves them as they were. */
+    default List<HostProblem> preflight(List<Step> steps) {
+        return List.of();
+    }
+
+    @Override
+    default boolean copies() {
+        return capabilities().contains(Capability.COPY_STORE);
+    }
+}

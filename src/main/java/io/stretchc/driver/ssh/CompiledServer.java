@@ -1,0 +1,97 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.ConfigFile;
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.compile.TagsLine;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Tag;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * The configuration of a server, and what it needs besides on its host.
+ *
+ * @param variables the environment variables that it reads
+ * @param includes the secret files that it includes, by their paths within a revision
+ * @param files the certificates, keys and credentials that it refers to, by their paths in the configuration
+ * @param definesVariables whether it includes a file at the top level, which may define the variables instead
+ */
+record CompiledServer(
+        ServerModel model,
+        String configuration,
+        String accounts,
+        SortedSet<String> variables,
+        SortedSet<String> includes,
+        SortedSet<String> files,
+        boolean definesVariables) {
+    private static final Set<String> FILE_SETTINGS =
+            Set.of("cert_file", "key_file", "ca_file", "credentials", "operator");
+
+    /** An operator may be given as a file, or as the JWT itself. */
+    private static final String JWT_PREFIX = "eyJ";
+
+    /** Compiles the servers and the standby servers that have a host. */
+    static List<CompiledServer> compileAll(ClusterModel cluster, ConfigCompiler compiler) {
+        List<ServerModel> models = cluster.all().filter(ServerModel::isDeclared).toList();
+        List<ConfigFile> configurations = compiler.servers(cluster, ServerModel::isDeclared);
+        String accounts = compiler.accounts(cluster).text();
+        return IntStream.range(0, models.size())
+                .mapToObj(
+                        index -> of(models.get(index), configurations.get(index).text(), accounts))
+                .toList();
+    }
+
+    private static CompiledServer of(ServerModel model, String configuration, String accounts) {
+        ConfReader reader = ConfReader.forCompiled(accounts, variable -> null);
+        ConfBlock settings;
+        try {
+            settings = reader.read(HostLayout.CONFIGURATION, configuration);
+        } catch (ConfException e) {
+            throw new IllegalStateException("a compiled configuration cannot be read", e);
+        }
+        var files = new TreeSet<String>();
+        settings.visit((parent, name, value) -> {
+            if (FILE_SETTINGS.contains(name) && value instanceof String path && !path.startsWith(JWT_PREFIX)) {
+                files.add(path);
+            }
+        });
+        var includes = new TreeSet<String>();
+        reader.missingIncludes()
+                .forEach(path -> includes.add(HostLayout.resolve("/", path).substring(1)));
+        return new CompiledServer(
+                model,
+                configuration,
+                accounts,
+                SettingChanges.environmentVariables(settings),
+                includes,
+                files,
+                settings.containsKey("include"));
+    }
+
+    ServerLocation location() {
+        return ServerLocation.of(model);
+    }
+
+    String host() {
+        return model.host();
+    }
+
+    String store() {
+        return HostLayout.resolve(model.storeDir());
+    }
+
+    String configurationWith(List<String> tags) {
+        return Tag.areEquivalent(tags, model.tags())
+                ? configuration
+                : TagsLine.withTags(configuration, tags).orElseThrow();
+    }
+}

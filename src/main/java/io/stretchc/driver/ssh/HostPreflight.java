@@ -1,0 +1,295 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.HostProblem.Kind;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the hosts that a plan touches, in parallel. Each new revision is built in a temporary directory and tested
+ * with {@code nats-server -t}, as the user and with the variables of the service.
+ */
+public final class HostPreflight {
+    private static final Duration MAX_CLOCK_OFFSET = Duration.ofSeconds(5);
+    private static final long MIN_FREE_MIB = 100;
+    private static final long BYTES_PER_MIB = 1024 * 1024;
+    private static final Duration TRIAL_TIMEOUT = Duration.ofMinutes(2);
+
+    private final SshHosts hosts;
+    private final Plan plan;
+    private final ServerLocator locator;
+
+    /** One server that an action touches. */
+    private record Target(Action action, ServerLocation location) {}
+
+    public HostPreflight(SshHosts hosts, Plan plan) {
+        this.hosts = hosts;
+        this.plan = plan;
+        this.locator = new ServerLocator(hosts, plan);
+    }
+
+    /** Returns the problems of these steps of the plan, by host. */
+    public List<HostProblem> check(List<Step> steps) {
+        var problems = new ArrayList<HostProblem>();
+        var targets = new ArrayList<Target>();
+        for (Step step : steps) {
+            try {
+                targets.addAll(findTargets(step.action()));
+            } catch (HostException e) {
+                problems.add(new HostProblem("unknown", Kind.ACCESS, e.getMessage()));
+            }
+        }
+        try {
+            List<String> hostNames = targets.stream()
+                    .map(target -> target.location().host())
+                    .sorted()
+                    .toList();
+            hosts.forEachHost(hostNames, host -> checkHost(host, targets)).forEach(problems::addAll);
+        } catch (HostException e) {
+            problems.add(new HostProblem("unknown", Kind.ACCESS, e.getMessage()));
+        }
+        return problems.stream().distinct().toList();
+    }
+
+    /** Lost hosts are no targets: a failover must not depend on them. */
+    private List<Target> findTargets(Action action) throws HostException {
+        var locations = new ArrayList<>(action.preparedServers());
+        for (ServerName server : action.serversToCopy()) {
+            locations.add(locator.locateRunning(server));
+        }
+        if (action.is(Trait.NEEDS_DRIVER) && action.server() != null) {
+            locations.add(locator.locate(action));
+        }
+        return locations.stream().map(location -> new Target(action, location)).toList();
+    }
+
+    private List<HostProblem> checkHost(String name, List<Target> allTargets) {
+        List<Target> targets = allTargets.stream()
+                .filter(target -> target.location().host().equals(name))
+                .toList();
+        var problems = new ArrayList<HostProblem>();
+        try {
+            HostReport host = hosts.report(name);
+            if (host.clockOffset().abs().compareTo(MAX_CLOCK_OFFSET) > 0) {
+                problems.add(HostProblem.of(
+                        name, Kind.CLOCK, """
+                        Its clock differs from that of this machine by %s s, which affects message expiry and \
+                        certificates. Synchronise the clocks.""", host.clockOffset().abs().toSeconds()));
+            }
+            for (Target target : targets) {
+                problems.addAll(checkTarget(host, target, targets));
+            }
+        } catch (HostException e) {
+            problems.add(new HostProblem(name, Kind.ACCESS, e.getMessage()));
+        }
+        return problems;
+    }
+
+    private List<HostProblem> checkTarget(HostReport host, Target target, List<Target> onHost) throws HostException {
+        Action action = target.action();
+        ServerLocation location = target.location();
+        ServerInspection installed = host.server(location);
+        boolean isPrepared = onHost.stream()
+                .anyMatch(other -> other.action().preparedServers().contains(location));
+        if (action.preparedVersion().isPresent()) {
+            return checkPreparation(
+                    host, locator.compiled(location), action.preparedVersion().get());
+        }
+        if (action.startedServer() != null) {
+            return installed.isRunning() && !isStopped(location, onHost) ? List.of() : checkStart(host, target, onHost);
+        }
+        boolean isStarted = onHost.stream()
+                .anyMatch(other -> other.action().startedServer() != null
+                        && other.location().equals(location));
+        if (!action.serversToCopy().isEmpty() || isStarted) {
+            return List.of();
+        }
+        if (!installed.isManaged() && !isPrepared) {
+            return List.of(notManaged(location));
+        }
+        if (action.is(Trait.CONFIGURES_SERVER)) {
+            return checkChange(host, target, onHost);
+        }
+        ServerVersion newVersion = action.installs();
+        return newVersion == null ? List.of() : runTrial(host, locator.compiled(location), newVersion, null);
+    }
+
+    static HostProblem notManaged(ServerLocation location) {
+        return HostProblem.of(location.host(), Kind.NOT_MANAGED, """
+                The %s was not installed by stretchc. To adopt it, set `lifecycle.unit` to its systemd unit, and create \
+                a new plan while it is running.""", location.describe());
+    }
+
+    private List<HostProblem> checkPreparation(HostReport host, CompiledServer server, ServerVersion version)
+            throws HostException {
+        ServerInspection installed = host.server(server.location());
+        if (installed.isUnmanaged() && installed.isRunning()) {
+            return checkAdoption(host, server);
+        }
+        return SshDriver.needsInstallation(installed, server.location(), plan)
+                ? checkRevision(host, Revision.forInstallation(hosts, server, host, version))
+                : List.of();
+    }
+
+    /** The unit keeps its own working directory, so a relative path of the topology would mean another file. */
+    private List<HostProblem> checkAdoption(HostReport host, CompiledServer server) throws HostException {
+        String subject = "The " + server.location().describe() + " cannot be adopted";
+        if (Adoption.find(hosts.layout(), server, host).isEmpty()) {
+            return List.of(HostProblem.of(
+                    host.host(),
+                    Kind.NOT_MANAGED,
+                    "%s: the main process of its unit is not `nats-server -c FILE`.",
+                    subject));
+        }
+        List<String> relative = Stream.concat(Stream.of(server.model().storeDir()), server.files().stream())
+                .filter(path -> !path.startsWith("/"))
+                .toList();
+        return relative.isEmpty()
+                ? runTrial(host, server, null, null)
+                : List.of(HostProblem.of(
+                        host.host(),
+                        Kind.NOT_MANAGED,
+                        "%s with relative paths. Make %s absolute in the topology.",
+                        subject,
+                        relative));
+    }
+
+    private List<HostProblem> checkStart(HostReport host, Target target, List<Target> onHost) throws HostException {
+        ServerLocation location = target.location();
+        CompiledServer server = locator.compiled(location);
+        ServerInspection installed = host.server(location);
+        var problems = new ArrayList<>(checkPorts(host, server, onHost));
+        if (plan.scenario().isFirstDeployment()) {
+            return problems; // The step that prepares the server has the other checks.
+        }
+        if (!target.action().needsEmptyStore()) {
+            if (!installed.isManaged()) {
+                return List.of(notManaged(location));
+            }
+            if (server.model().votes() && !host.store(location).hasData()) {
+                problems.add(HostProblem.of(
+                        host.host(),
+                        Kind.STORE_EMPTY,
+                        "The %s must start with its data, but `%s` has none. Check that the disk is mounted.",
+                        location.describe(),
+                        server.store()));
+            }
+        }
+        if (!location.role().votesOnly() && !plan.scenario().isPlannedFromHosts()) {
+            problems.addAll(new ReturnChecks(hosts).findProblems(server));
+        }
+        Optional<Revision> revision = Revision.forStart(hosts, server, host, target.action(), plan.version());
+        problems.addAll(
+                revision.isPresent() ? checkRevision(host, revision.get()) : runTrial(host, server, null, null));
+        return problems;
+    }
+
+    private List<HostProblem> checkChange(HostReport host, Target target, List<Target> onHost) throws HostException {
+        CompiledServer server = locator.compiled(target.location());
+        Revision revision = Revision.forChange(
+                hosts, server, host, target.action().configuredTags().orElseThrow());
+        List<String> planned = plan.scenario() instanceof Scenario.Converge change ? change.settings() : List.of();
+        var problems = new ArrayList<>(checkPorts(host, server, onHost));
+        for (SecretTransfer transfer : revision.transfers()) {
+            if (transfer.replaces() && !planned.contains(transfer.settingName())) {
+                problems.add(HostProblem.of(host.host(), Kind.UNPLANNED_CHANGE, """
+                        `%s` differs on this machine, and the plan does not list that change. Create the plan with the \
+                        same secrets as `apply` has.""", transfer.name()));
+            }
+        }
+        problems.addAll(checkRevision(host, revision));
+        return problems;
+    }
+
+    /** A port is free if nothing listens on it but the server itself, or one that the plan stops or reconfigures. */
+    private static List<HostProblem> checkPorts(HostReport host, CompiledServer server, List<Target> onHost) {
+        var taken = new TreeSet<>(host.listeningPorts());
+        taken.removeAll(host.server(server.location()).ports());
+        onHost.stream()
+                .filter(other ->
+                        other.action().stoppedServer() != null || other.action().is(Trait.CONFIGURES_SERVER))
+                .forEach(other -> taken.removeAll(host.server(other.location()).ports()));
+        taken.retainAll(server.model().ports().byPurpose().values());
+        // Servers that listen on different addresses of one host may share a port.
+        boolean listensEverywhere =
+                Set.of("0.0.0.0", "::").contains(server.model().listen());
+        return taken.isEmpty() || !listensEverywhere
+                ? List.of()
+                : List.of(HostProblem.of(
+                        host.host(),
+                        Kind.PORT_IN_USE,
+                        "Another process listens on %s. Stop it, or give the %s other ports.",
+                        taken,
+                        server.location().describe()));
+    }
+
+    private static boolean isStopped(ServerLocation location, List<Target> onHost) {
+        return onHost.stream()
+                .anyMatch(other -> other.action().stoppedServer() != null
+                        && other.location().equals(location));
+    }
+
+    private List<HostProblem> checkRevision(HostReport host, Revision revision) throws HostException {
+        CompiledServer server = revision.server();
+        var problems = new ArrayList<>(new SecretChecks(hosts, host, revision).findProblems());
+        long freeMib = Math.min(host.freeBytesForBinaries(), host.freeBytesForStore(server.location())) / BYTES_PER_MIB;
+        if (freeMib < MIN_FREE_MIB) {
+            problems.add(HostProblem.of(
+                    host.host(),
+                    Kind.FREE_SPACE,
+                    "Only %s MiB are free for `/opt` or `%s`. Free at least %s MiB.",
+                    freeMib,
+                    server.store(),
+                    MIN_FREE_MIB));
+        }
+        return problems.isEmpty() ? runTrial(host, server, revision.version(), revision) : problems;
+    }
+
+    /**
+     * Tests what a server has now, with a new version, new content, or both.
+     *
+     * @param version null to keep the binary
+     * @param content null to keep the configuration and the secrets
+     */
+    private List<HostProblem> runTrial(
+            HostReport host, CompiledServer server, @Nullable ServerVersion version, @Nullable Revision content)
+            throws HostException {
+        String directory = hosts.layout().scratch("trial");
+        HostScript script = hosts.newScript(server.location(), host).call("begin_trial", directory);
+        Adoption.find(hosts.layout(), server, host).ifPresent(adoption -> adoption.addTrialTo(script, directory));
+        if (version != null) {
+            try {
+                script.call("stage_binary", version, hosts.binaries().provide(host, version));
+            } catch (HostException e) {
+                return List.of(new HostProblem(host.host(), Kind.BINARY, e.getMessage()));
+            }
+        }
+        if (content != null) {
+            content.addTrialTo(script, directory);
+        }
+        ProcessResult result = hosts.run(host.host(), script.call("test_stage"), TRIAL_TIMEOUT);
+        return result.isSuccess()
+                ? List.of()
+                : List.of(HostProblem.of(
+                        host.host(),
+                        Kind.CONFIGURATION,
+                        "The %s would not start: %s",
+                        server.location().describe(),
+                        hosts.describeOutput(result).strip().replace(directory + "/", "")));
+    }
+}

@@ -1,0 +1,114 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what the hosts have installed, and compares it with the topology and the secrets of this machine. */
+public record InstalledConfigurations(SshHosts hosts) {
+    /** A secret of a running server that differs on this machine. */
+    public record ChangedSecret(ServerName server, String settingName, boolean needsRestart) {}
+
+    /** The files of a server. */
+    public record ConfigurationSource(ServerName server, String path, ConfReader.IncludeSource files) {}
+
+    /** Returns the configuration files of the running regular servers whose hosts were inspected. */
+    public List<ConfigurationSource> findSources() {
+        var sources = new ArrayList<ConfigurationSource>();
+        for (CompiledServer server : findRunningServers()) {
+            ServerInspection installed =
+                    hosts.findReport(server.host()).orElseThrow().server(server.location());
+            String revision = hosts.layout().currentRevision(server.location());
+            Optional<String> path = installed.isManaged()
+                    ? Optional.of(revision + "/" + HostLayout.CONFIGURATION)
+                    : installed.findConfigurationPath();
+            path.ifPresent(main -> sources.add(new ConfigurationSource(
+                    server.model().name(), main, file -> read(server, installed, revision, HostLayout.resolve(file)))));
+        }
+        return sources;
+    }
+
+    /** The secret files of a revision are compared by digest, and never leave their host. */
+    private @Nullable String read(CompiledServer server, ServerInspection installed, String revision, String path)
+            throws ConfException {
+        if (path.equals(revision + "/" + HostLayout.CONFIGURATION)) {
+            return installed.configuration();
+        }
+        if (path.startsWith(revision + "/")) {
+            return path.equals(revision + "/" + HostLayout.ACCOUNTS) ? installed.accounts() : null;
+        }
+        try {
+            ReportSection file = ReportSection.parse(
+                            hosts.query(server.host(), hosts.newScript().call("read_file", path)))
+                    .getOrDefault("file", ReportSection.EMPTY);
+            return file.has("content") ? file.text("content") : null;
+        } catch (HostException e) {
+            throw new ConfException(server.host() + ":" + path, e.getMessage());
+        }
+    }
+
+    public List<ChangedSecret> findChangedSecrets() throws HostException {
+        var changes = new ArrayList<ChangedSecret>();
+        for (CompiledServer server : findRunningServers()) {
+            SecretTransfer.findAll(server, hosts.report(server.host()), hosts.secrets()).stream()
+                    .filter(SecretTransfer::replaces)
+                    .forEach(transfer -> changes.add(
+                            new ChangedSecret(server.model().name(), transfer.settingName(), transfer.needsRestart())));
+        }
+        return changes;
+    }
+
+    private List<CompiledServer> findRunningServers() {
+        return hosts.servers().stream()
+                .filter(server -> !server.model().role().votesOnly())
+                .filter(server -> hosts.findReport(server.host())
+                        .filter(host -> host.server(server.location()).isRunning())
+                        .isPresent())
+                .toList();
+    }
+
+    /**
+     * Returns the servers on inspected hosts that need to be prepared: standby servers that are not installed as the
+     * topology and this version require, and servers in service whose units or boot checks are out of date.
+     */
+    public List<ServerLocation> findOutdated(ServerVersion version) throws HostException {
+        var outdated = new ArrayList<ServerLocation>();
+        for (CompiledServer server : hosts.servers()) {
+            Optional<HostReport> host = hosts.findReport(server.host());
+            if (host.isPresent() && isOutdated(server, host.get(), version)) {
+                outdated.add(server.location());
+            }
+        }
+        return outdated;
+    }
+
+    private boolean isOutdated(CompiledServer server, HostReport host, ServerVersion version) throws HostException {
+        ServerInspection installed = host.server(server.location());
+        boolean hasOtherSetup =
+                !installed.setupDigest().equals(hosts.setupOf(server).digest());
+        if (installed.isRunning()
+                || (installed.isManaged() && installed.state() == InstalledServer.State.INTERRUPTED)) {
+            return hasOtherSetup;
+        }
+        return server.model().role().votesOnly()
+                && (hasOtherSetup
+                        || !Revision.forInstallation(hosts, server, host, version)
+                                .isInstalled(installed));
+    }
+
+    /** Returns the hosts that the installed servers know from earlier topologies. */
+    public List<String> findKnownHosts() {
+        return hosts.servers().stream()
+                .flatMap(server -> hosts.findReport(server.host()).stream()
+                        .flatMap(host -> host.server(server.location()).knownHosts().stream()))
+                .distinct()
+                .toList();
+    }
+}

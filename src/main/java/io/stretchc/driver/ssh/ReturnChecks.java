@@ -1,0 +1,70 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.HostProblem.Kind;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.TlsBlock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Checks a host on which a server is to join the running cluster. */
+public record ReturnChecks(SshHosts hosts) {
+    private static final int MAX_PROBED_SERVERS = 2;
+
+    List<HostProblem> findProblems(CompiledServer server) throws HostException {
+        var problems = new ArrayList<HostProblem>();
+        if (isPartitioned(server.location())) {
+            problems.add(HostProblem.of(server.host(), Kind.PARTITION, """
+                    It reaches no client port of the running servers in other sites. If it cannot reach their route \
+                    ports either, the server will not join."""));
+        }
+        HostInventory inventory = hosts.inventory();
+        List<ServerName> unfenced = hosts.servers().stream()
+                .filter(other -> other.model().role() == Role.SERVER && isSameSite(other, server))
+                .filter(other -> !inventory.isInspected(other.host()) && inventory.isLost(other.location()))
+                .map(other -> other.model().name())
+                .toList();
+        if (server.model().role() == Role.SERVER && !unfenced.isEmpty()) {
+            problems.add(HostProblem.of(server.host(), Kind.UNFENCED_NEIGHBOUR, """
+                    %s [was|were] declared lost, but [its host is|their hosts are] unreachable. Unless a plan has \
+                    fenced [it|them], [it starts|they start] at the next boot once this server runs. Keep [that \
+                    host|those hosts] off.""", unfenced));
+        }
+        return problems;
+    }
+
+    /** Returns whether servers of other sites run, and the host of this server gets no greeting from them. */
+    public boolean isPartitioned(ServerLocation location) throws HostException {
+        TlsBlock tls = hosts.cluster().tls().forKind("client");
+        Optional<CompiledServer> server = hosts.findCompiled(location);
+        if (server.isEmpty() || (tls != null && tls.handshakeFirst())) {
+            return false; // Such a listener sends no greeting.
+        }
+        HostInventory inventory = hosts.inventory();
+        List<CompiledServer> others = hosts.servers().stream()
+                .filter(other -> !isSameSite(other, server.get())
+                        && inventory.isInState(other.location(), InstalledServer.State.RUNNING))
+                .limit(MAX_PROBED_SERVERS)
+                .toList();
+        for (CompiledServer other : others) {
+            if (!hosts.query(
+                            location.host(),
+                            hosts.newScript()
+                                    .call("read_greeting", other.model().clientAddress()))
+                    .isBlank()) {
+                return false;
+            }
+        }
+        return !others.isEmpty();
+    }
+
+    private static boolean isSameSite(CompiledServer first, CompiledServer second) {
+        return Objects.equals(first.model().declaredSite(), second.model().declaredSite());
+    }
+}

@@ -1,0 +1,153 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.compiler.compile.ConfText;
+import io.stretchc.compiler.files.FileChange;
+import io.stretchc.driver.ssh.SecretTransfer.Policy;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.steps.Action;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a server is to run with. The preflight check tests the same revision that the driver then installs.
+ *
+ * @param configuration the text of its configuration
+ * @param version the version of nats-server; null to keep the installed one
+ * @param transfers the secrets to send; the others stay as they are on the host
+ */
+record Revision(
+        CompiledServer server,
+        String configuration,
+        @Nullable ServerVersion version,
+        List<SecretTransfer> transfers,
+        List<InheritedVariable> inherited) {
+    /** Returns the revision for a server that is prepared, or that starts with an empty store. */
+    static Revision forInstallation(SshHosts hosts, CompiledServer server, HostReport host, ServerVersion version)
+            throws HostException {
+        return new Revision(
+                server,
+                server.configuration(),
+                version,
+                findTransfers(hosts, server, host, Policy.REPLACE_UNUSED),
+                InheritedVariable.findAll(hosts, server, host));
+    }
+
+    /** Returns the revision for a start; empty if the server continues with the one that it has. */
+    static Optional<Revision> forStart(
+            SshHosts hosts, CompiledServer server, HostReport host, Action start, ServerVersion version)
+            throws HostException {
+        if (!start.needsEmptyStore() && host.server(server.location()).isManaged()) {
+            return Optional.empty();
+        }
+        Policy policy = server.model().role().votesOnly() ? Policy.KEEP : Policy.REPLACE_UNUSED;
+        return Optional.of(new Revision(
+                server,
+                server.configuration(),
+                version,
+                findTransfers(hosts, server, host, policy),
+                InheritedVariable.findAll(hosts, server, host)));
+    }
+
+    /** Returns the revision with which a server gets its compiled configuration. */
+    static Revision forChange(SshHosts hosts, CompiledServer server, HostReport host, List<String> tags)
+            throws HostException {
+        return new Revision(
+                server,
+                server.configurationWith(tags),
+                null,
+                findTransfers(hosts, server, host, Policy.REPLACE),
+                InheritedVariable.findAll(hosts, server, host));
+    }
+
+    private static List<SecretTransfer> findTransfers(
+            SshHosts hosts, CompiledServer server, HostReport host, Policy policy) throws HostException {
+        Set<String> filesInUse = hosts.serversOn(host.host()).stream()
+                .filter(other -> host.server(other.location()).isRunning())
+                .flatMap(other -> other.files().stream())
+                .collect(Collectors.toSet());
+        return SecretTransfer.findAll(server, host, hosts.secrets()).stream()
+                .filter(transfer -> !transfer.replaces()
+                        || switch (policy) {
+                            case KEEP -> false;
+                            case REPLACE_UNUSED ->
+                                transfer.kind() != SecretTransfer.Kind.FILE || !filesInUse.contains(transfer.name());
+                            case REPLACE -> true;
+                        })
+                .toList();
+    }
+
+    /** Returns whether a host has exactly this revision. */
+    boolean isInstalled(ServerInspection installed) {
+        return installed.version().equals(Optional.ofNullable(version))
+                && FileChange.hasSameSettings(installed.configuration(), configuration)
+                && FileChange.hasSameSettings(installed.accounts(), server.accounts())
+                && transfers.isEmpty();
+    }
+
+    Optional<SecretTransfer> findTransfer(SecretTransfer.Kind kind, String name) {
+        return transfers.stream()
+                .filter(transfer -> transfer.kind() == kind && transfer.name().equals(name))
+                .findFirst();
+    }
+
+    /** Adds the calls that build and test this revision, and make it the current one. */
+    void addInstallationTo(HostScript script, SshHosts hosts, HostReport host) throws HostException {
+        script.call("begin_revision");
+        if (version != null) {
+            addBinaryTo(script, hosts, host, version);
+        }
+        fileTransfers()
+                .forEach(file -> script.call(
+                        "install_file",
+                        HostLayout.resolve(file.name()),
+                        file.secret().base64()));
+        addContentTo(script, configuration, server.accounts());
+        script.call("test_stage").call("commit_revision");
+    }
+
+    static void addBinaryTo(HostScript script, SshHosts hosts, HostReport host, ServerVersion version)
+            throws HostException {
+        script.call("install_binary", version, hosts.binaries().provide(host, version))
+                .call("stage_binary", version, hosts.layout().binary(version));
+    }
+
+    /** Adds the content to a trial revision. New certificates go there too, and the configuration refers to them. */
+    void addTrialTo(HostScript script, String trialDirectory) {
+        String text = configuration;
+        String accounts = server.accounts();
+        for (SecretTransfer file : fileTransfers()) {
+            String path = "files" + HostLayout.resolve(file.name());
+            script.call("stage_file", path, file.secret().base64());
+            String trialPath = ConfText.quoted(trialDirectory + "/" + path);
+            text = text.replace(ConfText.quoted(file.name()), trialPath);
+            accounts = accounts.replace(ConfText.quoted(file.name()), trialPath);
+        }
+        addContentTo(script, text, accounts);
+    }
+
+    private List<SecretTransfer> fileTransfers() {
+        return transfers.stream()
+                .filter(transfer -> transfer.kind() == SecretTransfer.Kind.FILE)
+                .toList();
+    }
+
+    private void addContentTo(HostScript script, String text, String accounts) {
+        script.call("stage_file", HostLayout.CONFIGURATION, HostScript.encode(text))
+                .call("stage_file", HostLayout.ACCOUNTS, HostScript.encode(accounts))
+                .call(
+                        "stage_file",
+                        "port",
+                        HostScript.encode(String.valueOf(server.model().ports().client())));
+        inherited.forEach(variable -> variable.addTo(script));
+        for (SecretTransfer transfer : transfers) {
+            if (transfer.kind() == SecretTransfer.Kind.VARIABLE) {
+                script.call("stage_variable", transfer.name(), transfer.secret().base64());
+            } else if (transfer.kind() == SecretTransfer.Kind.INCLUDE) {
+                script.call("stage_file", transfer.name(), transfer.secret().base64());
+            }
+        }
+    }
+}

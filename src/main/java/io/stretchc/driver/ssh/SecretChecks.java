@@ -1,0 +1,154 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.HostProblem.Kind;
+import io.stretchc.language.topology.Password;
+import io.stretchc.language.topology.Tls;
+import io.stretchc.platform.tls.CertificateNames;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that a revision has all its variables and files, and that its certificates fit the host. */
+record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
+    /** The kinds of connections whose peers check the certificate against the host name of the topology. */
+    private static final List<String> VERIFIED_BY_NAME = List.of("cluster", "client");
+
+    List<HostProblem> findProblems() {
+        var problems = new ArrayList<HostProblem>();
+        server().variables().forEach(name -> checkVariable(name).ifPresent(problems::add));
+        ServerInspection installed = host.server(server().location());
+        for (String path : server().includes()) {
+            if (!installed.fileDigests().containsKey(path)
+                    && revision.findTransfer(SecretTransfer.Kind.INCLUDE, path).isEmpty()) {
+                problems.add(missingFile(path));
+            }
+        }
+        for (String path : server().files()) {
+            if (host.fileDigest(path).isEmpty()
+                    && revision.findTransfer(SecretTransfer.Kind.FILE, path).isEmpty()) {
+                problems.add(missingFile(path));
+            }
+        }
+        if (problems.isEmpty()) {
+            for (String kind : Tls.KINDS) {
+                Optional.ofNullable(hosts.cluster().tls().forKind(kind))
+                        .map(tls -> server().model().expandPlaceholders(tls.certFile()))
+                        .filter(path -> server().files().contains(path))
+                        .flatMap(path -> checkCertificate(path, kind))
+                        .ifPresent(problems::add);
+            }
+        }
+        return problems;
+    }
+
+    private CompiledServer server() {
+        return revision.server();
+    }
+
+    private Optional<HostProblem> checkVariable(String name) {
+        if (revision.findTransfer(SecretTransfer.Kind.VARIABLE, name).isPresent()) {
+            return isReadBack(name)
+                    ? Optional.empty()
+                    : Optional.of(HostProblem.of(host.host(), Kind.VARIABLE, """
+                            nats-server would misread the value of `%s`. Use one that starts with a letter, and has \
+                            only letters, digits and `_-+/=`.""", name));
+        }
+        ServerInspection installed = host.server(server().location());
+        boolean mayBeOnHost = installed.variableDigests().containsKey(name)
+                || installed.isUnmanaged()
+                || server().definesVariables()
+                || revision.inherited().stream()
+                        .anyMatch(variable -> variable.name().equals(name));
+        return mayBeOnHost
+                ? Optional.empty()
+                : Optional.of(HostProblem.of(
+                        host.host(),
+                        Kind.VARIABLE,
+                        "The servers need the variable `%s`. Set it on this machine.",
+                        name));
+    }
+
+    /** nats-server parses a variable as a configuration value, while clients send a password as it is. */
+    private boolean isReadBack(String name) {
+        String value = hosts.secrets().findValue(name).orElseThrow();
+        if (value.lines().count() > 1 || value.endsWith("\n")) {
+            return false;
+        }
+        if (!isPassword(name) || value.startsWith("\"")) {
+            return true;
+        }
+        try {
+            return value.equals(
+                    ConfReader.standalone().read("", "value=" + value).get("value"));
+        } catch (ConfException e) {
+            return false;
+        }
+    }
+
+    private boolean isPassword(String variable) {
+        return hosts.cluster().access().accounts().stream()
+                .flatMap(account -> account.users().stream())
+                .anyMatch(user -> new Password.Environment(variable).equals(user.password()));
+    }
+
+    private HostProblem missingFile(String path) {
+        return HostProblem.of(
+                host.host(),
+                Kind.FILE,
+                "The file `%s` is missing. Put it at `%s` on this machine.",
+                path,
+                localPath(path));
+    }
+
+    private Path localPath(String path) {
+        return hosts.secrets().suggestedPath(server(), path);
+    }
+
+    private Optional<HostProblem> checkCertificate(String path, String kind) {
+        String pem = revision.findTransfer(SecretTransfer.Kind.FILE, path)
+                .map(transfer -> transfer.secret().text())
+                .orElseGet(() -> host.certificates(path));
+        return findDefect(pem, kind)
+                .map(defect -> HostProblem.of(
+                        host.host(),
+                        Kind.CERTIFICATE,
+                        "The certificate `%s` %s. Put a valid one at `%s` on this machine.",
+                        path,
+                        defect,
+                        localPath(path)));
+    }
+
+    /** The validity is checked by the host's clock. */
+    private Optional<String> findDefect(String pem, String kind) {
+        X509Certificate certificate;
+        try {
+            String first = pem.substring(Math.max(0, pem.indexOf("-----BEGIN CERTIFICATE-----")));
+            certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(first.getBytes(StandardCharsets.UTF_8)));
+        } catch (CertificateException e) {
+            return Optional.of("cannot be parsed");
+        }
+        Instant notBefore = certificate.getNotBefore().toInstant();
+        Instant notAfter = certificate.getNotAfter().toInstant();
+        if (notAfter.isBefore(host.time())) {
+            return Optional.of("expired at " + notAfter);
+        }
+        if (notBefore.isAfter(host.time())) {
+            return Optional.of("is not valid before " + notBefore);
+        }
+        return VERIFIED_BY_NAME.contains(kind)
+                        && !CertificateNames.of(certificate).matchesHost(host.host())
+                ? Optional.of("does not have this host's name in its `subjectAltName`")
+                : Optional.empty();
+    }
+}

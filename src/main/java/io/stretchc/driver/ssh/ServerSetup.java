@@ -1,0 +1,160 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.SshSettings;
+import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.template.PackagedText;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The files of a server besides its revisions: its systemd units, and the boot check with its witnesses. Replacing them
+ * does not affect a running server.
+ */
+record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings settings, CompiledServer server) {
+    /** A unit in this directory can be masked, unlike one in /etc. */
+    private static final String UNIT_DIRECTORY = "/usr/local/lib/systemd/system/";
+
+    private static final String BOOT_CHECK = "#!/bin/sh\n" + PackagedText.read("driver/ssh/greeting.sh") + "\n"
+            + PackagedText.read("driver/ssh/boot-check.sh");
+
+    private HostLayout layout() {
+        return new HostLayout(cluster.name());
+    }
+
+    /** Returns the unit under which the server may have been installed without stretchc. */
+    Optional<String> findUnmanagedUnit() {
+        return Optional.ofNullable(settings.unit())
+                .filter(unit -> !server.model().role().votesOnly())
+                .map(unit -> ServerModel.expandPlaceholders(
+                        unit, server.model().name().text(), server.model().declaredSite()))
+                .map(unit -> unit.endsWith(".service") ? unit : unit + ".service");
+    }
+
+    /** Returns a digest of what {@link #addTo} writes. Comments do not count, so that rewording causes no change. */
+    String digest() {
+        String text = String.join(
+                "\n",
+                serverUnit(),
+                BOOT_CHECK,
+                server.model().role().title(),
+                server.store(),
+                String.valueOf(findWitnesses()));
+        return Sha256.hex(
+                text.lines().filter(line -> !line.strip().startsWith("#")).collect(Collectors.joining("\n")));
+    }
+
+    /** Installs the server under the driver's own unit. */
+    void addTo(HostScript script) {
+        writeFile(script, UNIT_DIRECTORY + "nats-" + server.location().instance() + ".service", serverUnit());
+        addBootCheckTo(script);
+    }
+
+    /** Installs everything but the unit of the server itself. */
+    void addBootCheckTo(HostScript script) {
+        ServerLocation location = server.location();
+        String directory = layout().directory(location);
+        script.call("write_setting", "name", location.server())
+                .call("write_setting", "role", location.role().title())
+                .call("write_setting", "site", String.valueOf(server.model().declaredSite()))
+                .call("write_setting", "store", server.store())
+                .call("write_setting", "hosts", listHosts());
+        findWitnesses()
+                .ifPresentOrElse(
+                        witnesses -> script.call("write_setting", "witnesses", witnesses),
+                        () -> script.call("rm", "-f", directory + "/witnesses"));
+        writeFile(script, directory + "/boot-check", BOOT_CHECK);
+        writeFile(script, UNIT_DIRECTORY + "nats-" + location.instance() + "-boot.service", bootUnit());
+        script.call("finish_setup", digest());
+    }
+
+    static void writeFile(HostScript script, String path, String text) {
+        script.call("write_file", path, "644", "0", HostScript.encode(text));
+    }
+
+    /** A later plan finds a server on these hosts, even if the topology no longer has its host. */
+    private String listHosts() {
+        return cluster.all()
+                .filter(ServerModel::isDeclared)
+                .map(ServerModel::host)
+                .distinct()
+                .collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * Lists the servers that let this one start after a boot; empty if it needs none. A regular server does not accept
+     * a later generation, which runs because the site was lost.
+     */
+    Optional<String> findWitnesses() {
+        ServerModel self = server.model();
+        if (!isFencingEnabled || !self.votes() || cluster.isStandalone()) {
+            return Optional.empty();
+        }
+        return Optional.of(cluster.all()
+                .filter(other ->
+                        other.isDeclared() && other.votes() && !other.name().equals(self.name()))
+                .filter(other -> Objects.equals(other.declaredSite(), self.declaredSite()))
+                .filter(other ->
+                        other.role() == Role.SERVER || (other.role() == Role.REPLACEMENT && self.role() != Role.SERVER))
+                .map(other -> other.clientAddress() + " "
+                        + JsonText.escapeLikeGo(
+                                "\"" + JsonText.escape(other.name().text()) + "\"") + "\n")
+                .collect(Collectors.joining()));
+    }
+
+    String serverUnit() {
+        ServerLocation location = server.location();
+        return """
+                # Generated by stretchc. Put your own settings in a drop-in.
+                [Unit]
+                Description=NATS server %1$s
+                Wants=network-online.target
+                After=network-online.target
+                # Only `stretchc apply` and the boot check create this file.
+                AssertPathExists=%2$s
+                StartLimitIntervalSec=0
+
+                [Service]
+                User=%3$s
+                WorkingDirectory=%4$s
+                EnvironmentFile=%5$s/environment
+                ExecStart=%5$s/nats-server -c %5$s/%6$s
+                ExecReload=/bin/sh -c "kill -HUP $MAINPID"
+                # Lame duck mode: leaders and clients move away before the host shuts down.
+                KillSignal=SIGUSR2
+                TimeoutStopSec=150
+                Restart=on-failure
+                RestartSec=2
+                LimitNOFILE=800000
+                NoNewPrivileges=yes
+                """.formatted(
+                        location.instance(),
+                        layout().permit(location),
+                        settings.serviceUser(),
+                        HostLayout.HOME,
+                        layout().currentRevision(location),
+                        HostLayout.CONFIGURATION);
+    }
+
+    private String bootUnit() {
+        ServerLocation location = server.location();
+        return """
+                # Generated by stretchc. `journalctl -u nats-%1$s-boot` shows why the server has not started.
+                [Unit]
+                Description=Boot check of NATS server %1$s
+                Wants=network-online.target
+                After=network-online.target
+
+                [Service]
+                ExecStart=/bin/sh %2$s/boot-check %2$s %3$s
+
+                [Install]
+                WantedBy=multi-user.target
+                """.formatted(location.instance(), layout().directory(location), layout().permit(location));
+    }
+}

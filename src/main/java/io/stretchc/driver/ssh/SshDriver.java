@@ -1,0 +1,345 @@
+package io.stretchc.driver.ssh;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.TagsLine;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.Capability;
+import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.ServerFile;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.ssh.HostScript.Exit;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.simulate.Outcome;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.Trait;
+import io.stretchc.recovery.steps.UpgradeServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Operates servers on Linux hosts with systemd. Each operation inspects the host, and then runs one script there. A
+ * script runs to its end even if this process is killed, and is safe to repeat.
+ */
+public final class SshDriver implements ServerRuntime {
+    private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(15);
+
+    private final SshHosts hosts;
+    private final Plan plan;
+    private final String planId;
+    private final ServerLocator locator;
+    private final StreamCopies copies;
+
+    private interface Operation {
+        String run() throws HostException;
+    }
+
+    /**
+     * Creates the driver for a plan.
+     *
+     * @param runName names the directory of store backups
+     */
+    public SshDriver(SshHosts hosts, Plan plan, String planId, String runName) {
+        this.hosts = hosts;
+        this.plan = plan;
+        this.planId = planId;
+        this.locator = new ServerLocator(hosts, plan);
+        this.copies = new StreamCopies(hosts, plan, runName);
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(Capability.values());
+    }
+
+    @Override
+    public List<HostProblem> preflight(List<Step> steps) {
+        return new HostPreflight(hosts, plan).check(steps);
+    }
+
+    @Override
+    public Outcome prepare(PrepareServers action) {
+        return attempt(() -> {
+            List<String> hostNames =
+                    action.preparedServers().stream().map(ServerLocation::host).toList();
+            return String.join("\n", hosts.forEachHost(hostNames, host -> prepareHost(host, action)));
+        });
+    }
+
+    private String prepareHost(String host, PrepareServers action) throws HostException {
+        List<ServerLocation> servers = action.preparedServers().stream()
+                .filter(server -> server.host().equals(host))
+                .toList();
+        for (ServerLocation location : servers) {
+            CompiledServer server = locator.compiled(location);
+            HostReport report = hosts.refresh(host);
+            HostScript script = newScript(location, report);
+            Optional<Adoption> adoption = Adoption.find(hosts.layout(), server, report);
+            if (adoption.isPresent()) {
+                adoption.get().addTo(script, hosts.setupOf(server));
+            } else {
+                if (needsInstallation(report.server(location), location, plan)) {
+                    Revision.forInstallation(hosts, server, report, action.version())
+                            .addInstallationTo(script, hosts, report);
+                }
+                if (action.isFirstDeployment() && location.role() == Role.SERVER) {
+                    script.call("mark_first_start");
+                }
+                addSetupTo(script, server, report);
+            }
+            run(location, script);
+        }
+        return Messages.format(
+                "Prepared %s on host `%s`.",
+                servers.stream().map(ServerLocation::describe).collect(Collectors.joining(", ")), host);
+    }
+
+    /** Preparing gives a revision only to servers that have not served yet, and to standby servers that do not run. */
+    static boolean needsInstallation(ServerInspection installed, ServerLocation location, Plan plan) {
+        boolean isNew = plan.scenario().isFirstDeployment() || location.role().votesOnly();
+        return !installed.isManaged()
+                || (isNew && !installed.isRunning() && installed.state() != InstalledServer.State.INTERRUPTED);
+    }
+
+    private void addSetupTo(HostScript script, CompiledServer server, HostReport report) {
+        ServerSetup setup = hosts.setupOf(server);
+        ServerInspection installed = report.server(server.location());
+        if (installed.setupDigest().equals(setup.digest())) {
+            return;
+        }
+        script.call("select_user");
+        if (installed.isAdopted()) {
+            setup.addBootCheckTo(script);
+        } else {
+            setup.addTo(script);
+        }
+    }
+
+    @Override
+    public Outcome fence(FenceServers action) {
+        return attempt(() -> new Fencing(hosts).fence(action));
+    }
+
+    @Override
+    public Outcome start(StartServer action) {
+        return attempt(() -> {
+            ServerLocation location = locator.locate(action);
+            CompiledServer server = locator.compiled(location);
+            long epoch = hosts.inventory().epoch();
+            HostReport report = hosts.refresh(location.host());
+            if (report.server(location).isUnmanaged() && report.server(location).isRunning()) {
+                return describeAlreadyRunning(location);
+            }
+            // A unit that was never adopted stays fenced, and the server gets one of the driver's.
+            HostScript script =
+                    hosts.newScript().set("plan", planId).call("lock_host").call("select_server", location.instance());
+            script.call("exit_if_running").call("stop_boot_check");
+            Optional<Revision> revision = Revision.forStart(hosts, server, report, action, plan.version());
+            if (revision.isPresent()) {
+                revision.get().addInstallationTo(script, hosts, report);
+                addSetupTo(script, server, report);
+            }
+            if (action.needsEmptyStore()) {
+                script.call("set_aside_store", server.store());
+            }
+            ProcessResult result = run(location, script.call("start_server", epoch));
+            if (action.role() == Role.STAND_IN) {
+                hosts.refresh(location.host()); // Later steps must find the stand-in under this name.
+            }
+            return result.isSuccess()
+                    ? (describe("Started", location) + " "
+                                    + Messages.sanitizeSentence(result.out().strip()))
+                            .strip()
+                    : describeAlreadyRunning(location);
+        });
+    }
+
+    private static String describeAlreadyRunning(ServerLocation location) {
+        return Messages.format("The %s is already running on host `%s`.", location.describe(), location.host());
+    }
+
+    @Override
+    public Outcome stop(StopServer action) {
+        return attempt(() -> {
+            ServerLocation location = locator.locate(action);
+            run(location, newScript(location, hosts.refresh(location.host())).call("stop_server"));
+            hosts.refresh(location.host());
+            return describe("Stopped", location);
+        });
+    }
+
+    @Override
+    public Outcome restart(RestartServer action, boolean isReachable) {
+        return attempt(() -> {
+            ServerLocation location = locator.locate(action);
+            run(location, newScript(location, inspectManaged(location)).call("restart_server"));
+            return describe("Restarted", location);
+        });
+    }
+
+    @Override
+    public Outcome upgrade(UpgradeServer action, boolean isReachable) {
+        return attempt(() -> {
+            ServerLocation location = locator.locate(action);
+            HostReport report = inspectManaged(location);
+            HostScript script = newScript(location, report).call("begin_revision");
+            Revision.addBinaryTo(script, hosts, report, action.to());
+            if (action.usesFeatureFlag()) {
+                stageConfiguration(
+                        script,
+                        ServerFile.withFeatureFlag(report.server(location).configuration()));
+            }
+            run(location, script.call("test_stage").call("commit_revision").call("restart_server"));
+            return describe("Upgraded", location);
+        });
+    }
+
+    @Override
+    public Outcome retag(RetagServer action) {
+        return attempt(() -> {
+            ServerLocation location = locator.locate(action);
+            HostReport report = inspectManaged(location);
+            String installed = report.server(location).configuration();
+            HostScript script = newScript(location, report).call("begin_revision");
+            stageConfiguration(
+                    script,
+                    TagsLine.withTags(installed, action.tags())
+                            .orElseGet(() -> TagsLine.overrideTags(installed, action.tags())));
+            run(location, script.call("test_stage").call("commit_revision"));
+            return describe("Set the tags of", location);
+        });
+    }
+
+    private static void stageConfiguration(HostScript script, String text) {
+        script.call("stage_file", HostLayout.CONFIGURATION, HostScript.encode(text));
+    }
+
+    @Override
+    public Outcome configure(ConfigureServer action, boolean isReachable) {
+        return attempt(() -> {
+            ServerLocation location = locator.locate(action);
+            CompiledServer server = locator.compiled(location);
+            HostReport report = inspectManaged(location);
+            HostScript script = newScript(location, report);
+            Revision.forChange(hosts, server, report, action.tags()).addInstallationTo(script, hosts, report);
+            addSetupTo(script, server, report);
+            if (action.restart()) {
+                script.call("restart_server");
+            }
+            run(location, script);
+            return describe(
+                    action.restart() ? "Reconfigured and restarted" : "Installed the new configuration of", location);
+        });
+    }
+
+    @Override
+    public Outcome reload(ServerName server) {
+        return attempt(() -> {
+            runOnRunning(server, "reload_server");
+            return "Reloaded the server.";
+        });
+    }
+
+    @Override
+    public boolean revert(ServerName server) {
+        try {
+            runOnRunning(server, "revert_revision");
+            return true;
+        } catch (HostException e) {
+            return false;
+        }
+    }
+
+    private void runOnRunning(ServerName server, String function) throws HostException {
+        ServerLocation location = locator.locateRunning(server);
+        run(location, newScript(location, inspectManaged(location)).call(function));
+    }
+
+    @Override
+    public boolean mayRollBack() {
+        return true;
+    }
+
+    @Override
+    public boolean wasRolledBack(Action action) {
+        if (!action.is(Trait.CONFIGURES_SERVER)) {
+            return false;
+        }
+        try {
+            ServerLocation location = locator.locate(action);
+            return hosts.report(location.host()).server(location).wasRolledBackBy(planId);
+        } catch (HostException e) {
+            return true; // Without the host's word, the restart proves nothing.
+        }
+    }
+
+    @Override
+    public Outcome copy(ServerName server) {
+        return attempt(() -> copies.copy(locator.locateRunning(server)));
+    }
+
+    private HostReport inspectManaged(ServerLocation location) throws HostException {
+        HostReport report = hosts.refresh(location.host());
+        if (!report.server(location).isManaged()) {
+            throw new HostException(HostPreflight.notManaged(location).describe());
+        }
+        return report;
+    }
+
+    private HostScript newScript(ServerLocation location, HostReport report) {
+        return hosts.newScript(location, report).set("plan", planId);
+    }
+
+    /** Runs a script, and turns each failure into its message. A server that was already running is no failure. */
+    @CanIgnoreReturnValue
+    private ProcessResult run(ServerLocation location, HostScript script) throws HostException {
+        ProcessResult result = hosts.run(location.host(), script, OPERATION_TIMEOUT);
+        if (result.isSuccess()) {
+            return result;
+        }
+        String subject = location.describe() + " on host " + Messages.quote(location.host());
+        String output = hosts.describeOutput(result);
+        Exit exit = Exit.of(result)
+                .orElseThrow(() -> new HostException("The operation on " + subject + " failed:\n" + output));
+        String notUp = "The " + subject + " did not come up";
+        String log = " The end of its log:\n" + output;
+        return switch (exit) {
+            case ALREADY_RUNNING -> result;
+            case INVALID ->
+                throw new HostException("The " + subject + " was not changed: its new revision is invalid.\n" + output);
+            case START_FAILED -> throw new HostException(notUp + ", and is stopped." + log);
+            case ROLLED_BACK ->
+                throw new HostException(
+                        notUp + ". It was rolled back, and runs with its previous configuration and version." + log);
+            case ROLLBACK_FAILED ->
+                throw new HostException(notUp + ", not even with its previous configuration and version." + log);
+        };
+    }
+
+    private static String describe(String verb, ServerLocation location) {
+        return Messages.format("%s %s on host `%s`.", verb, location.describe(), location.host());
+    }
+
+    private static Outcome attempt(Operation operation) {
+        try {
+            return new Outcome.Acted(operation.run());
+        } catch (HostException e) {
+            return new Outcome.Failed(e.getMessage());
+        }
+    }
+}

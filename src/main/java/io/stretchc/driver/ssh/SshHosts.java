@@ -1,0 +1,255 @@
+package io.stretchc.driver.ssh;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.HostState;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.CommandTranscript;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SshSettings;
+import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.system.Threads;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+
+/** The hosts of a cluster. All are inspected in parallel from the start, so that only those who need one wait for it. */
+public final class SshHosts implements AutoCloseable {
+    private static final int MAX_PARALLEL_HOSTS = 32;
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
+
+    private final ResolvedTopology topology;
+    private final HostLayout layout;
+    private final List<CompiledServer> servers;
+    private final LocalSecrets secrets;
+    private final SshTransport transport;
+    private final BinaryUploads binaries;
+    private final CommandTranscript transcript;
+    private final InstantSource clock;
+    private final ExecutorService threads = Threads.pool("ssh", MAX_PARALLEL_HOSTS);
+    private final Map<String, Future<HostReport>> reports = Collections.synchronizedSortedMap(new TreeMap<>());
+
+    /**
+     * What this machine contributes.
+     *
+     * @param directory the directory against which the paths of {@code lifecycle} are resolved
+     */
+    public record Workstation(
+            Map<String, String> environment, Path directory, BinarySupplier binaries, InstantSource clock) {}
+
+    /** Provides the binaries to install. */
+    public interface BinarySupplier {
+        /** Returns a local file with nats-server for an architecture, as {@code uname -m} prints it. */
+        Path find(ServerVersion version, String machine) throws StretchcException;
+    }
+
+    /** Work on one host. */
+    interface HostTask<T> {
+        T run(String host) throws HostException;
+    }
+
+    /** Begins to inspect the hosts of the servers and standby servers of a topology. */
+    public SshHosts(ResolvedTopology topology, ConfigCompiler compiler, Workstation workstation) throws IOException {
+        SshSettings settings = topology.source().lifecycle().ssh();
+        this.topology = topology;
+        layout = new HostLayout(topology.backbone().name());
+        servers = CompiledServer.compileAll(topology.backbone(), compiler);
+        secrets = new LocalSecrets(
+                workstation.environment(),
+                workstation.directory().resolve(settings.secrets()).normalize());
+        transport = new SshTransport(settings, workstation.environment());
+        binaries = new BinaryUploads(transport, layout, workstation.binaries());
+        transcript = new CommandTranscript(
+                workstation.environment(),
+                servers.stream().flatMap(server -> server.variables().stream()).toList());
+        clock = workstation.clock();
+        addHosts(servers.stream().map(CompiledServer::host).toList());
+    }
+
+    /** Begins to inspect further hosts, such as those of servers that the topology no longer has. */
+    public void addHosts(Collection<String> hosts) {
+        hosts.forEach(host -> reports.computeIfAbsent(host, key -> threads.submit(() -> inspect(host))));
+    }
+
+    /** Waits until every host is inspected, or has turned out to be unreachable. */
+    public HostInventory inventory() {
+        var inspected = new TreeMap<String, HostState>();
+        var unreachable = new TreeMap<String, String>();
+        for (String host : List.copyOf(reports.keySet())) {
+            try {
+                inspected.put(host, report(host).toState());
+            } catch (HostException e) {
+                unreachable.put(host, e.getMessage());
+            }
+        }
+        return new HostInventory(inspected, unreachable);
+    }
+
+    /** Locks the first inspected host for this run; empty if another run holds that lock. */
+    public Optional<HostLock> lock() throws HostException {
+        SortedMap<String, HostState> inspected = inventory().hosts();
+        if (inspected.isEmpty()) {
+            throw new HostException("No host is reachable.");
+        }
+        return HostLock.acquire(transport, inspected.firstKey(), layout.cluster());
+    }
+
+    /** Inspects all hosts again. */
+    public void refreshAll() {
+        List.copyOf(reports.keySet()).forEach(host -> reports.put(host, threads.submit(() -> inspect(host))));
+    }
+
+    /** Returns the latest report of a host. */
+    HostReport report(String host) throws HostException {
+        addHosts(List.of(host));
+        return Threads.await(Objects.requireNonNull(reports.get(host)), HostException.class, SshHosts::interrupted);
+    }
+
+    Optional<HostReport> findReport(String host) {
+        try {
+            return Optional.of(report(host));
+        } catch (HostException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Inspects a host again, as an operation does before it decides what to change. */
+    @CanIgnoreReturnValue
+    HostReport refresh(String host) throws HostException {
+        HostReport report = inspect(host);
+        reports.put(host, CompletableFuture.completedFuture(report));
+        return report;
+    }
+
+    private HostReport inspect(String host) throws HostException {
+        List<CompiledServer> hosted = serversOn(host);
+        HostScript script = newScript().call("inspect_host");
+        for (CompiledServer server : hosted) {
+            String instance = server.location().instance();
+            setupOf(server)
+                    .findUnmanagedUnit()
+                    .ifPresent(unit -> script.call("inspect_unmanaged_server", instance, unit));
+            script.call("inspect_store", instance, server.store());
+        }
+        hosted.stream()
+                .flatMap(server -> server.files().stream())
+                .map(HostLayout::resolve)
+                .distinct()
+                .forEach(path -> script.call("inspect_file", path));
+        Instant sent = clock.instant();
+        String text = query(host, script);
+        return HostReport.parse(host, hosted.stream().map(CompiledServer::model).toList(), text, sent, clock.instant());
+    }
+
+    /** Runs a script that only reads, and returns its output. */
+    String query(String host, HostScript script) throws HostException {
+        ProcessResult result = transport.run(host, script, QUERY_TIMEOUT);
+        if (!result.isSuccess()) {
+            throw new HostException(transport.describeAccessFailure(host, result));
+        }
+        return result.out();
+    }
+
+    ProcessResult run(String host, HostScript script, Duration timeout) throws HostException {
+        return transport.run(host, script, timeout);
+    }
+
+    /** Runs a task for each host in parallel, and returns the results in the order of the hosts. */
+    <T> List<T> forEachHost(Collection<String> hosts, HostTask<T> task) throws HostException {
+        List<Callable<T>> tasks = hosts.stream()
+                .distinct()
+                .<Callable<T>>map(host -> () -> task.run(host))
+                .toList();
+        return Threads.runAll("host", MAX_PARALLEL_HOSTS, tasks, HostException.class, SshHosts::interrupted);
+    }
+
+    private static HostException interrupted() {
+        return new HostException("Interrupted.");
+    }
+
+    HostScript newScript() {
+        return new HostScript(layout)
+                .set("service_user", topology.source().lifecycle().ssh().serviceUser());
+    }
+
+    /** Begins a script that changes a server. It works on the server's own unit if that is not adopted yet. */
+    HostScript newScript(ServerLocation location, HostReport host) {
+        HostScript script = newScript().call("lock_host").call("select_server", location.instance());
+        if (host.server(location).isUnmanaged()) {
+            findCompiled(location)
+                    .flatMap(server -> setupOf(server).findUnmanagedUnit())
+                    .ifPresent(unit -> script.call("select_unmanaged_unit", unit));
+        }
+        return script;
+    }
+
+    /** Returns the end of a script's output, indented and without secrets. */
+    String describeOutput(ProcessResult result) {
+        return transcript.tail(result).stripTrailing();
+    }
+
+    ClusterModel cluster() {
+        return topology.backbone();
+    }
+
+    HostLayout layout() {
+        return layout;
+    }
+
+    LocalSecrets secrets() {
+        return secrets;
+    }
+
+    BinaryUploads binaries() {
+        return binaries;
+    }
+
+    List<CompiledServer> servers() {
+        return servers;
+    }
+
+    List<CompiledServer> serversOn(String host) {
+        return servers.stream().filter(server -> server.host().equals(host)).toList();
+    }
+
+    Optional<CompiledServer> findCompiled(ServerLocation location) {
+        return servers.stream()
+                .filter(server -> server.location().isSameInstance(location))
+                .findFirst();
+    }
+
+    ServerSetup setupOf(CompiledServer server) {
+        Topology source = topology.source();
+        return new ServerSetup(
+                cluster(),
+                source.cluster().isFencingEnabled(),
+                source.lifecycle().ssh(),
+                server);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        binaries.deleteUnused();
+        transport.close();
+    }
+}

@@ -1,0 +1,210 @@
+package io.stretchc.recovery.plan.hosts;
+
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.HostState;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.InstalledServer.State;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from the state of the hosts whether servers may be started. A host that could not be inspected may hold data
+ * or the record of a failover, so it rules out a start unless its servers are known to be lost.
+ *
+ * @param topology the topology, with its derived standby servers
+ */
+public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) {
+    /** The scenario that starts the cluster, or the reason why there is none. */
+    public sealed interface StartDecision {
+        record Possible(Scenario.Start scenario) implements StartDecision {}
+
+        record Impossible(Refusal refusal) implements StartDecision {}
+    }
+
+    /** Returns whether no inspected host runs a server of the cluster, under any unit. */
+    public boolean isNothingRunning() {
+        return inventory.servers().noneMatch(InstalledServer::isRunning)
+                && topology.backbone().servers().stream().noneMatch(this::isClientPortInUse);
+    }
+
+    private boolean isClientPortInUse(ServerModel server) {
+        HostState host = inventory.hosts().get(server.host());
+        return host != null && host.listeningPorts().contains(server.ports().client());
+    }
+
+    /** Returns whether a first deployment was interrupted before it had started all servers. */
+    public boolean isDeploymentUnfinished() {
+        return inventory.epoch() == 0
+                && regularServers().stream()
+                        .anyMatch(server -> inventory.isInState(server, State.AWAITING_FIRST_START));
+    }
+
+    /** Returns the servers that were interrupted, still have their stores, and were not declared lost. */
+    public List<ServerLocation> findStoppedServers() {
+        return topology.backbone()
+                .all()
+                .filter(model -> !model.votes()
+                        || inventory.findData(ServerLocation.of(model)).isPresent())
+                .map(ServerLocation::of)
+                .filter(server -> inventory.isInState(server, State.INTERRUPTED) && !inventory.isLost(server))
+                .toList();
+    }
+
+    /** Returns whether a running cluster shows nothing against the start of a stopped server. */
+    public boolean mayRejoin(ServerName server, ClusterSnapshot snapshot) {
+        boolean isVoter =
+                topology.backbone().all().anyMatch(model -> model.name().equals(server) && model.votes());
+        return snapshot.server(server).isEmpty() && (!isVoter || snapshot.meta().mayHaveMember(server));
+    }
+
+    /**
+     * Decides how to start the cluster.
+     *
+     * @param absent the sites and servers that the operator says are down; null if there are none
+     */
+    public StartDecision decideStart(@Nullable SiteName absent) {
+        boolean isFirstDeployment = isDeploymentUnfinished() || !hasTracesOfCluster();
+        SiteName without = isFirstDeployment ? null : absent;
+        List<ServerLocation> servers = isFirstDeployment
+                ? regularServers()
+                : findStoppedServers().stream()
+                        .filter(server -> !isIn(without, server))
+                        .toList();
+        var scenario = new Scenario.Start(servers, isFirstDeployment, without);
+        return findObstacle(scenario)
+                .<StartDecision>map(StartDecision.Impossible::new)
+                .orElseGet(() -> new StartDecision.Possible(scenario));
+    }
+
+    /** Checks a start against the hosts. {@code apply} repeats this, also when it resumes. */
+    public Optional<Refusal> findObstacle(Scenario.Start scenario) {
+        return checkHostsAreInspected(scenario)
+                .or(() -> checkNoneIsLost(scenario))
+                .or(() -> scenario.isFirstDeployment()
+                        ? checkFirstDeployment(scenario)
+                        : checkSomeServerCanStart(scenario));
+    }
+
+    private boolean hasTracesOfCluster() {
+        return inventory.epoch() > 0
+                || inventory.servers().anyMatch(server -> server.isInService() || server.state() == State.FENCED)
+                || !findServersWithData().isEmpty();
+    }
+
+    private Optional<Refusal> checkHostsAreInspected(Scenario.Start scenario) {
+        List<String> hosts = regularServers().stream()
+                .filter(server -> !isIn(scenario.site(), server) && !inventory.isLost(server))
+                .map(ServerLocation::host)
+                .filter(host -> !inventory.isInspected(host))
+                .distinct()
+                .toList();
+        if (hosts.isEmpty()) {
+            return Optional.empty();
+        }
+        String remedy = scenario.isFirstDeployment()
+                ? "Make all hosts reachable, then run this command again."
+                : "Make all hosts reachable, then run this command again. To start without a site that is down, add"
+                        + " `--lost SITE` or `--unavailable SITE`.";
+        return Optional.of(Refusal.ofLiteral(
+                Reason.HOST_UNREACHABLE, """
+                Cannot start the cluster: %s could not be inspected. [That host|Those hosts] may hold data, or run \
+                servers. %s
+
+                %s""", hosts, inventory.unreachable().getOrDefault(hosts.get(0), ""), remedy));
+    }
+
+    private Optional<Refusal> checkNoneIsLost(Scenario.Start scenario) {
+        List<ServerLocation> lost = scenario.locations().stream()
+                .filter(server -> inventory.isLost(server) || inventory.isInState(server, State.FENCED))
+                .toList();
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Refusal.of(Reason.LOST_SERVER_RUNNING, """
+                        %s must not start: [it was|they were] declared lost.
+
+                        Create a new plan: `stretchc plan TOPOLOGY`.""", ServerLocation.names(lost)));
+    }
+
+    /** A first deployment prepares all hosts before it starts a server, so any other mix is an existing cluster. */
+    private Optional<Refusal> checkFirstDeployment(Scenario.Start scenario) {
+        if (topology.backbone().version() == null) {
+            return Optional.of(Refusal.of(Reason.VERSIONS, """
+                    The topology does not say which version of nats-server to install.
+
+                    Set `cluster.server_version`."""));
+        }
+        boolean areAllPrepared = scenario.locations().stream()
+                .allMatch(server -> inventory
+                        .find(server)
+                        .filter(InstalledServer::isManaged)
+                        .isPresent());
+        return areAllPrepared || !hasTracesOfCluster() ? Optional.empty() : Optional.of(unmanagedStores());
+    }
+
+    private Optional<Refusal> checkSomeServerCanStart(Scenario.Start scenario) {
+        if (!scenario.locations().isEmpty()) {
+            return Optional.empty();
+        }
+        if (inventory.servers().noneMatch(InstalledServer::isInService)) {
+            return Optional.of(unmanagedStores());
+        }
+        return Optional.of(Refusal.of(Reason.SURVIVORS_MISSING, """
+                No server can start: the servers of the reachable hosts were declared lost, or their stores are empty.
+
+                Check that the disks are mounted, and that the hosts of the other servers are reachable."""));
+    }
+
+    private Refusal unmanagedStores() {
+        List<String> stores = findServersWithData().stream()
+                .map(server -> server.host() + ":"
+                        + inventory.findData(server).orElseThrow().path())
+                .toList();
+        return Refusal.of(Reason.UNMANAGED_STORE, """
+                Cannot deploy a new cluster: the hosts have data or servers of an existing one. Stores with data: %s.
+
+                To keep that cluster, start its servers with their own systemd unit, and set `lifecycle.unit` to adopt \
+                them. Otherwise, move the stores away.""", stores);
+    }
+
+    private List<ServerLocation> findServersWithData() {
+        return topology.backbone()
+                .all()
+                .map(ServerLocation::of)
+                .filter(server -> inventory.findData(server).isPresent())
+                .toList();
+    }
+
+    private List<ServerLocation> regularServers() {
+        return topology.backbone().servers().stream().map(ServerLocation::of).toList();
+    }
+
+    /** Returns the running servers among these sites and servers. */
+    public List<ServerLocation> findRunningServers(SiteName scope) {
+        return inventory
+                .servers()
+                .filter(server -> server.isRunning() && isIn(scope, server.location()))
+                .map(InstalledServer::location)
+                .toList();
+    }
+
+    /** A stand-in belongs to the site that hosts it, and not to the server whose name it has. */
+    private boolean isIn(@Nullable SiteName scope, ServerLocation server) {
+        return scope != null
+                && FailureScope.regroupIfKnown(topology, scope)
+                        .backbone()
+                        .all()
+                        .anyMatch(model -> scope.equals(model.site())
+                                && ServerLocation.of(model).isSameInstance(server));
+    }
+}

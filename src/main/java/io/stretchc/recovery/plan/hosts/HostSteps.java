@@ -1,0 +1,237 @@
+package io.stretchc.recovery.plan.hosts;
+
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ByHand;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.Risk;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.Trait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Adds to a plan what the hosts need besides. No snapshot shows these steps, so scenario planners know nothing of them.
+ *
+ * <ul>
+ *   <li>After the first checks: fence the servers that are lost, and install or adopt those that the plan needs.
+ *   <li>Before the verification: bring the standby servers and the boot checks up to date.
+ * </ul>
+ *
+ * @param outdated returns the servers on inspected hosts that are not prepared for a version of nats-server
+ */
+public record HostSteps(
+        PlanInput input, HostInventory inventory, Function<ServerVersion, List<ServerLocation>> outdated) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    /** Returns the plan with the steps for its hosts, and with the places of the old stores. */
+    public Plan addTo(Plan plan) {
+        List<Step> original = plan.steps();
+        int firstChange = (int)
+                original.stream().takeWhile(step -> isCheck(step.action())).count();
+        int verification = (int) original.stream()
+                .takeWhile(step -> step.action().completionEvidence() != Action.CompletionEvidence.INVARIANTS)
+                .count();
+        List<ServerLocation> preparedFirst = findServersToPrepareFirst(plan);
+        var steps = new ArrayList<>(original.subList(0, firstChange));
+        fenceStep(plan).ifPresent(steps::add);
+        prepareStep("prepare-hosts", preparedFirst, plan.version(), plan.scenario())
+                .ifPresent(steps::add);
+        steps.addAll(original.subList(firstChange, verification));
+        prepareStep("update-hosts", findServersToPrepareLast(plan, preparedFirst), finalVersion(plan), plan.scenario())
+                .ifPresent(steps::add);
+        steps.addAll(original.subList(verification, original.size()));
+        List<String> warnings = Stream.concat(
+                        plan.warnings().stream(), new OldStores(input, inventory).describe(plan).stream())
+                .toList();
+        return with(plan, plan.scenario(), steps, warnings);
+    }
+
+    /** Returns the plan for a cluster that needs no change; it is empty if the hosts need none either. */
+    public Plan planUpdate() {
+        return addTo(emptyPlan("The cluster needs no change, but its hosts are not prepared for every failure."));
+    }
+
+    /** Returns a plan that only fences servers. */
+    public Plan planFencing(List<ServerLocation> servers, FenceServers.Cause cause) {
+        Plan empty = emptyPlan("The servers are stopped and masked, and keep their stores. Then run `plan` again.");
+        return with(empty, empty.scenario(), List.of(fenceStep(servers, cause)), List.of());
+    }
+
+    private Plan emptyPlan(String strategy) {
+        return with(Plan.empty(input, strategy), new Scenario.UpdateHosts(), List.of(), List.of());
+    }
+
+    private static boolean isCheck(Action action) {
+        return action.is(Trait.CHECKS_REACHABILITY)
+                || action.completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION;
+    }
+
+    private Optional<Step> fenceStep(Plan plan) {
+        List<ServerLocation> declaredLost = findServersDeclaredLost(plan.scenario());
+        if (!declaredLost.isEmpty()) {
+            return Optional.of(fenceStep(declaredLost, FenceServers.Cause.FAILOVER));
+        }
+        List<ServerLocation> returned = inventory.findUnfencedLostServers().stream()
+                .filter(server -> !inventory.isInState(server, InstalledServer.State.RUNNING))
+                .toList();
+        return returned.isEmpty() ? Optional.empty() : Optional.of(fenceStep(returned, FenceServers.Cause.RETURNED));
+    }
+
+    private List<ServerLocation> findServersDeclaredLost(Scenario scenario) {
+        SiteName site = scenario.lost();
+        if (!scenario.givesUp()) {
+            return List.of();
+        }
+        return input.withFailureScope(site)
+                .topology()
+                .backbone()
+                .all()
+                .filter(model -> model.isDeclared() && model.role() != Role.STAND_IN)
+                .filter(model -> scenario.servers().contains(model.name())
+                        || (site != null && site.equals(model.site()) && mayHaveRun(model)))
+                .map(ServerLocation::of)
+                .toList();
+    }
+
+    private boolean mayHaveRun(ServerModel model) {
+        ClusterSnapshot snapshot = input.snapshot();
+        return model.role() == Role.SERVER
+                || snapshot.meta().hasMember(model.name())
+                || snapshot.streams().stream().anyMatch(stream -> stream.hasMember(model.name()));
+    }
+
+    private static Step fenceStep(List<ServerLocation> servers, FenceServers.Cause cause) {
+        String reason = switch (cause) {
+            case FAILOVER ->
+                "A lost server must not serve again. The reachable hosts record the loss. A lost host"
+                        + " that is down starts no server when it boots, and the next plan fences it.";
+            case RETURNED -> "These servers were declared lost, and their hosts are reachable again.";
+            case PARTITIONED -> "These servers still run, and can acknowledge messages that a failover would lose.";
+        };
+        // Stopping a site that still serves clients needs the approval by plan id.
+        boolean stopsService = cause == FenceServers.Cause.PARTITIONED;
+        return new Step(
+                new StepId("fence"),
+                new FenceServers(servers, cause),
+                List.of(),
+                List.of(),
+                TIMEOUT,
+                stopsService ? Risk.IRREVERSIBLE : Risk.SAFE,
+                stopsService ? null : "a plan that starts a server also unmasks it",
+                new ByHand("on each reachable host, stop the server and mask its systemd unit"),
+                reason);
+    }
+
+    /** A failover adopts only the servers that it changes, so that nothing else can delay it. */
+    private List<ServerLocation> findServersToPrepareFirst(Plan plan) {
+        if (plan.scenario().isFirstDeployment()) {
+            Stream<ServerLocation> regular =
+                    input.topology().backbone().servers().stream().map(ServerLocation::of);
+            return Stream.concat(regular, outdated.apply(plan.version()).stream())
+                    .distinct()
+                    .toList();
+        }
+        return inventory
+                .servers()
+                .filter(server -> !server.isManaged() && server.isRunning())
+                .map(InstalledServer::location)
+                .filter(server -> coversAllHosts(plan.scenario()) || isChanged(server, plan))
+                .toList();
+    }
+
+    private List<ServerLocation> findServersToPrepareLast(Plan plan, List<ServerLocation> preparedFirst) {
+        if (!coversAllHosts(plan.scenario())) {
+            return List.of();
+        }
+        return outdated.apply(finalVersion(plan)).stream()
+                .filter(server -> !preparedFirst.contains(server) && !isDeployedOrStopped(server, plan))
+                .toList();
+    }
+
+    /** Plans for an outage or for a part of the cluster change no more than they must. */
+    private static boolean coversAllHosts(Scenario scenario) {
+        return (scenario.changesTopology() && !scenario.partial())
+                || scenario instanceof Scenario.Upgrade
+                || scenario instanceof Scenario.Restore
+                || scenario instanceof Scenario.UpdateHosts;
+    }
+
+    private static boolean isChanged(ServerLocation server, Plan plan) {
+        return actionsOn(server, plan).findAny().isPresent();
+    }
+
+    private static boolean isDeployedOrStopped(ServerLocation server, Plan plan) {
+        return !server.role().votesOnly()
+                && actionsOn(server, plan)
+                        .anyMatch(action -> action.is(Trait.CONFIGURES_SERVER)
+                                || action.is(Trait.STARTS_SERVER)
+                                || action.is(Trait.STOPS_SERVER));
+    }
+
+    private static Stream<Action> actionsOn(ServerLocation server, Plan plan) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .filter(action ->
+                        action.is(Trait.NEEDS_DRIVER) && server.server().equals(action.server()));
+    }
+
+    private static ServerVersion finalVersion(Plan plan) {
+        return plan.scenario() instanceof Scenario.Upgrade upgrade ? upgrade.to() : plan.version();
+    }
+
+    private static Optional<Step> prepareStep(
+            String id, List<ServerLocation> servers, ServerVersion version, Scenario scenario) {
+        if (servers.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Step(
+                new StepId(id),
+                new PrepareServers(servers, version, scenario.isFirstDeployment()),
+                List.of(),
+                List.of(),
+                TIMEOUT,
+                Risk.SAFE,
+                "nothing to undo: no server is started or restarted",
+                new ByHand("on each host, install nats-server " + version
+                        + " with the server's systemd unit, configuration, secrets and certificates"),
+                "Each server gets its own binary and configuration. Standby servers are installed in advance, so that a"
+                        + " failover only has to start them."));
+    }
+
+    private static Plan with(Plan plan, Scenario scenario, List<Step> steps, List<String> warnings) {
+        StepId pointOfNoReturn = steps.stream()
+                .filter(step -> step.risk() == Risk.IRREVERSIBLE)
+                .map(Step::id)
+                .findFirst()
+                .orElse(null);
+        return new Plan(
+                scenario,
+                plan.cluster(),
+                plan.version(),
+                plan.topology(),
+                plan.snapshot(),
+                plan.strategy(),
+                plan.losses(),
+                plan.consumers(),
+                pointOfNoReturn,
+                warnings,
+                List.copyOf(steps));
+    }
+}

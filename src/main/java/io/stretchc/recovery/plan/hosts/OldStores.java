@@ -1,0 +1,82 @@
+package io.stretchc.recovery.plan.hosts;
+
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.SshSettings;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.Step;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says where the stores of lost servers are after a plan that starts servers empty, and how to read them. */
+record OldStores(PlanInput input, HostInventory inventory) {
+    private record KeptStore(ServerLocation server, String path) {}
+
+    /** Returns the warning for a plan; empty if it starts no regular server empty, or no old store has data. */
+    Optional<String> describe(Plan plan) {
+        List<ServerLocation> emptyStarts = input.topology()
+                .backbone()
+                .all()
+                .map(ServerLocation::of)
+                .filter(server -> !server.role().votesOnly() && startsEmpty(server, plan))
+                .toList();
+        List<KeptStore> stores = emptyStarts.isEmpty() ? List.of() : findKeptStores(emptyStarts);
+        if (stores.isEmpty()) {
+            return Optional.empty();
+        }
+        String places = stores.stream()
+                .map(store -> "`" + Messages.escapeControls(store.server().host() + ":" + store.path()) + "`")
+                .collect(Collectors.joining(", "));
+        KeptStore first = stores.get(0);
+        String copy = ShellWord.quote(first.server().instance() + ".store");
+        return Optional.of(Messages.format(
+                """
+                No old store is deleted. After this plan, the data is in %s. To read a stream from one of them, fetch \
+                it with `mkdir %s && %s | tar -C %s -xf -`, then run `stretchc salvage %s --stream %s \
+                --server-version %s --out salvaged`.""",
+                places, copy, describeDownload(first), copy, copy, ShellWord.quote(exampleStream()), plan.version()));
+    }
+
+    private static boolean startsEmpty(ServerLocation server, Plan plan) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .anyMatch(action -> action.needsEmptyStore()
+                        && action.role() == server.role()
+                        && server.server().equals(action.server()));
+    }
+
+    private List<KeptStore> findKeptStores(List<ServerLocation> emptyStarts) {
+        Stream<ServerLocation> lost =
+                inventory.servers().map(InstalledServer::location).filter(inventory::isLost);
+        var stores = new LinkedHashMap<String, KeptStore>();
+        Stream.concat(emptyStarts.stream(), lost)
+                .forEach(server -> inventory.findData(server).ifPresent(store -> {
+                    String path = emptyStarts.contains(server) ? store.setAsidePath() : store.path();
+                    stores.putIfAbsent(server.host() + ":" + store.path(), new KeptStore(server, path));
+                }));
+        return List.copyOf(stores.values());
+    }
+
+    private String describeDownload(KeptStore store) {
+        SshSettings ssh = input.topology().source().lifecycle().ssh();
+        String port = ssh.port() == null ? "" : "-p " + ssh.port() + " ";
+        String user = ssh.user() == null ? "" : ssh.user() + "@";
+        String archive = ShellWord.joinQuoted("sudo", "tar", "-C", store.path(), "-chf", "-", "jetstream");
+        return "ssh " + port + ShellWord.joinQuoted(user + store.server().host(), archive);
+    }
+
+    private String exampleStream() {
+        return input.snapshot().streams().stream()
+                .map(StreamState::name)
+                .findFirst()
+                .orElse("STREAM");
+    }
+}

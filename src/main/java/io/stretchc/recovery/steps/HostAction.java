@@ -1,0 +1,94 @@
+package io.stretchc.recovery.steps;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.json.Stored;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** An action that changes hosts, but nothing that the cluster reports. The driver checks its result on the hosts. */
+public sealed interface HostAction extends Action {
+    @Override
+    default Set<Trait> traits() {
+        return EnumSet.of(Trait.NEEDS_DRIVER);
+    }
+
+    @Override
+    default List<NatsCommand> commands() {
+        return List.of();
+    }
+
+    @Override
+    default CompletionEvidence completionEvidence() {
+        return CompletionEvidence.DRIVER_CHECK;
+    }
+
+    /**
+     * Installs what servers need on their hosts, and starts none. A running server keeps its binary and configuration.
+     *
+     * @param version the version of nats-server for the servers that do not run
+     * @param isFirstDeployment whether the regular servers are about to start for the first time
+     */
+    @JsonTypeName("prepare_servers")
+    record PrepareServers(
+            @JsonProperty("servers") List<ServerLocation> preparedServers,
+            @JsonProperty("version") ServerVersion version,
+
+            @JsonProperty("first_deployment") @Stored(optional = true)
+            boolean isFirstDeployment)
+            implements HostAction {
+        @Override
+        public String title() {
+            return "Prepare " + describeHosts(preparedServers);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.prepareServers(this);
+        }
+
+        @Override
+        public Optional<ServerVersion> preparedVersion() {
+            return Optional.of(version);
+        }
+    }
+
+    /** Stops servers and masks their units. Their stores stay as they are. */
+    @JsonTypeName("fence_servers")
+    record FenceServers(
+            @JsonProperty("servers") List<ServerLocation> fencedServers,
+            @JsonProperty("cause") Cause cause) implements HostAction {
+        /** Why the servers are fenced. */
+        public enum Cause {
+            /** This plan declares them lost. The reachable hosts record that, and unreachable ones are fenced later. */
+            @JsonProperty("failover")
+            FAILOVER,
+            /** An earlier plan declared them lost. A server that a plan has started again since is left alone. */
+            @JsonProperty("returned")
+            RETURNED,
+            /** They still run behind a network partition, and the operator is about to declare them lost. */
+            @JsonProperty("partitioned")
+            PARTITIONED
+        }
+
+        @Override
+        public String title() {
+            return "Fence " + NameLists.joinAll(ServerLocation.names(fencedServers));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.fenceServers(this);
+        }
+    }
+
+    private static String describeHosts(List<ServerLocation> servers) {
+        List<String> hosts =
+                servers.stream().map(ServerLocation::host).distinct().toList();
+        return hosts.size() == 1 ? "host " + hosts.get(0) : hosts.size() + " hosts";
+    }
+}

@@ -1,0 +1,179 @@
+# Starts, stops and fences servers, and looks after their stores.
+
+fence_file() {
+    echo "/etc/systemd/system/$unit.d/stretchc-fenced.conf"
+}
+
+# The unit starts only while its permit exists, which a boot removes.
+grant_permit() {
+    mkdir -p "$permits"
+    : >"$permit"
+}
+
+enable_at_boot() {
+    systemctl --quiet enable "$boot_unit"
+    sync /etc/systemd/system/multi-user.target.wants
+}
+
+disable_at_boot() {
+    systemctl --quiet disable --now "$boot_unit" 2>/dev/null || true
+    [ -e "$directory/unit" ] || systemctl --quiet disable -- "$unit" 2>/dev/null || true
+}
+
+# Sends SIGTERM first, because the unit's own signal begins lame duck mode, which takes up to two minutes.
+stop_unit() {
+    if is_running; then
+        kill -TERM "$(unit_property MainPID)" 2>/dev/null || true
+    fi
+    [ "$(unit_property LoadState)" = not-found ] || systemctl stop -- "$unit"
+    ! is_running
+}
+
+# Succeeds once the server has opened its client port and stays up. Loading a large store can take longer than this
+# waits; apply then continues to wait through the cluster.
+await_server() {
+    client_port=$(read_setting current/port)
+    pid=$(unit_property MainPID)
+    deadline=$(($(date +%s) + 300))
+    until list_ports_of_process "$pid" | grep -qx "$client_port" || [ "$(date +%s)" -gt "$deadline" ]; do
+        [ "$pid" != 0 ] && [ -d "/proc/$pid" ] || return 1
+        sleep 0.1
+    done
+    sleep 0.3 # Some versions open the route port after the client port.
+    [ "$(unit_property MainPID)" = "$pid" ]
+}
+
+start_unit() {
+    started_at=$(date +%s.%6N)
+    grant_permit
+    systemctl reset-failed -- "$unit" 2>/dev/null || true
+    systemctl start -- "$unit" 2>&1 && await_server
+}
+
+print_log() {
+    journalctl --sync 2>/dev/null || true
+    journalctl --quiet --no-pager --output=cat --lines=12 --since="@$started_at" --unit="$unit" || true
+}
+
+# Renames the data inside the store directory, which may be a mount point.
+set_aside_store() {
+    if has_data "$1"; then
+        target=$1/$(next_set_aside_name "$1")
+        mkdir -p "$target"
+        chmod 700 "$target"
+        mv -T "$1/jetstream" "$target/jetstream"
+        echo "The old store is now in $target."
+    fi
+}
+
+# Ends the script if the server runs, since its store and its revision must then stay as they are.
+exit_if_running() {
+    if is_running; then
+        enable_at_boot
+        rm -f "$directory/first-start"
+        exit "$ALREADY_RUNNING"
+    fi
+}
+
+# The boot check must not start the server while its store is replaced.
+stop_boot_check() {
+    systemctl stop "$boot_unit" 2>/dev/null || true
+    stop_unit
+}
+
+unfence() {
+    if [ -e "$directory/fenced" ]; then
+        rm -f "$(fence_file)"
+        systemctl --quiet unmask -- "$unit"
+        systemctl daemon-reload
+        rm -f "$directory/fenced"
+    fi
+}
+
+# start_server EPOCH
+start_server() {
+    create_user
+    store=$(read_setting store)
+    [ -d "$store" ] || install -d -m 750 "$store"
+    has_data "$store" || chown "$user:$group" "$store"
+    unfence
+    write_setting epoch "$1"
+    was_enabled=$(systemctl is-enabled "$boot_unit" || true)
+    enable_at_boot
+    if ! start_unit; then
+        print_log
+        stop_unit
+        [ "$was_enabled" = enabled ] || disable_at_boot
+        exit "$START_FAILED"
+    fi
+    rm -f "$directory/first-start"
+}
+
+restart_server() {
+    stop_unit
+    ! start_unit || return 0
+    print_log
+    stop_unit
+    revert_revision || exit "$START_FAILED"
+    start_unit >/dev/null || exit "$ROLLBACK_FAILED"
+    exit "$ROLLED_BACK"
+}
+
+reload_server() {
+    is_running
+    kill -HUP "$(unit_property MainPID)"
+}
+
+stop_server() {
+    disable_at_boot
+    rm -f "$permit"
+    stop_unit
+}
+
+# systemd cannot mask a unit whose file is in /etc, as adopted ones are. The drop-in refuses their start instead.
+fence_server() {
+    write_setting fenced ''
+    write_file "$(fence_file)" 644 0 "$(printf '[Unit]\nAssertPathExists=!%s\n' "$directory/fenced" | base64)"
+    stop_server
+    systemctl --quiet mask -- "$unit" 2>/dev/null || true
+    systemctl daemon-reload
+    ! is_running
+}
+
+# record_loss INSTANCE EPOCH
+record_loss() {
+    write_file "$root/lost/$1" 644 0 "$(printf %s "$2" | base64)"
+}
+
+# Reports which of the given directories a store has, and their sizes: measure_streams STORE DIRECTORY...
+measure_streams() {
+    store=$1
+    shift
+    echo '[streams]'
+    has_data "$store" || return 0
+    echo "free $(free_space "$store")"
+    for stream in "$@"; do
+        [ ! -d "$store/$stream" ] || echo "size $stream $(du -skL "$store/$stream" 2>/dev/null | cut -f 1)"
+    done
+}
+
+# copy_streams STORE TARGET REFLINK DIRECTORY... A copy fails if the server deletes a file meanwhile, so it is repeated.
+copy_streams() {
+    store=$1
+    target=$2
+    reflink=$3
+    shift 3
+    cd "$store"
+    trap 'rm -rf "$target.part"' EXIT
+    for attempt in 1 2 3; do
+        rm -rf "$target.part"
+        install -d -m 700 "$target.part"
+        if errors=$(cp -RLp --parents --reflink="$reflink" "$@" "$target.part" 2>&1); then
+            sync -f "$target.part"
+            mv -T "$target.part" "$target"
+            return 0
+        fi
+    done
+    echo "Failed $attempt times: $errors"
+    return 1
+}

@@ -1,0 +1,119 @@
+# Reports the state of a host, and changes nothing. A line is "[SECTION]" or "KEY VALUE". Of secrets, only digests are
+# reported.
+
+report() {
+    printf '%s %s\n' "$1" "$2"
+}
+
+# Reports standard input in Base64.
+report_text() {
+    report "$1" "$(base64 -w 0)"
+}
+
+report_if() {
+    key=$1
+    shift
+    if "$@" >/dev/null 2>&1; then
+        report "$key" true
+    fi
+}
+
+inspect_host() {
+    echo '[host]'
+    systemctl show --property=Version >/dev/null
+    report machine "$(uname -m)"
+    report time "$(date +%s)"
+    report free "$(free_space "$root")"
+    list_listeners | while read -r port _; do
+        report port $((0x$port))
+    done
+    for file in "$root"/binaries/*/nats-server; do
+        [ ! -x "$file" ] || report binary "$(basename "$(dirname "$file")")"
+    done
+    for file in "$root"/lost/*; do
+        case $file in
+        *.stretchc-new) ;;
+        *) [ ! -f "$file" ] || report lost "${file##*/} $(cat "$file")" ;;
+        esac
+    done
+    for file in "$root"/servers/*/unit; do
+        if [ -f "$file" ]; then
+            select_server "$(basename "$(dirname "$file")")"
+            inspect_managed_server
+        fi
+    done
+}
+
+inspect_process() {
+    pid=$(unit_property MainPID)
+    if [ "$pid" != 0 ]; then
+        report running true
+        for port in $(list_ports_of_process "$pid"); do
+            report port "$port"
+        done
+    fi
+    report_if fenced test -e "$directory/fenced"
+}
+
+inspect_managed_server() {
+    echo "[server $instance]"
+    report managed true
+    inspect_process
+    for setting in name role site hosts; do
+        read_setting "$setting" | report_text "$setting"
+    done
+    for setting in setup epoch rolled-back; do
+        report "$setting" "$(read_setting "$setting")"
+    done
+    report_if enabled systemctl is-enabled "$boot_unit"
+    report_if first-start test -e "$directory/first-start"
+    report_if adopted test -e "$directory/adopted"
+    report version "$(read_setting current/version)"
+    read_setting current/config/nats.conf | report_text configuration
+    read_setting current/accounts.conf | report_text accounts
+    while IFS= read -r line; do
+        report variable "${line%%=*} $(printf %s "$line" | digest)"
+    done <"$directory/current/environment"
+    (cd "$directory/current" && find . -type f -exec sha256sum {} +) | while read -r sum path; do
+        report file "${path#./} $sum"
+    done
+    inspect_store "$instance" "$(read_setting store)"
+}
+
+# inspect_unmanaged_server INSTANCE UNIT
+inspect_unmanaged_server() {
+    select_server "$1"
+    [ ! -e "$directory/unit" ] || return 0
+    select_unmanaged_unit "$2"
+    [ "$unit" = "$2" ] && [ "$(unit_property LoadState)" != not-found ] || return 0
+    echo "[server $instance]"
+    report unmanaged true
+    inspect_process
+    if [ "$pid" != 0 ]; then
+        report_text arguments <"/proc/$pid/cmdline"
+        printf %s "$(readlink "/proc/$pid/cwd")" | report_text directory
+        report version "$("/proc/$pid/exe" --version | sed 's/.*: v//')"
+    fi
+}
+
+# inspect_store INSTANCE PATH
+inspect_store() {
+    echo "[store $1]"
+    printf %s "$2" | report_text path
+    report_if data has_data "$2"
+    report set-aside "$(next_set_aside_name "$2")"
+    report free "$(free_space "$2")"
+}
+
+# Reports the digest of a file that a configuration refers to, and the certificates in it.
+inspect_file() {
+    [ -f "$1" ] || return 0
+    echo "[file $1]"
+    report digest "$(digest <"$1")"
+    sed -n '/-----BEGIN CERTIFICATE-----/,/-----END CERTIFICATE-----/p' "$1" | report_text certificates
+}
+
+read_file() {
+    echo '[file]'
+    [ ! -f "$1" ] || report_text content <"$1"
+}

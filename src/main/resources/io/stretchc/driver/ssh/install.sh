@@ -1,0 +1,174 @@
+# Installs servers. A revision is a directory with everything that a server starts with: its binary, configuration and
+# variables. A new one is built in $stage, tested, and made current by replacing one symbolic link.
+
+# The user of a server that is installed or adopted stays the same.
+select_user() {
+    user=$(read_setting user "$service_user")
+    if [ ! -e "$directory/user" ] && is_running; then
+        user=$(unit_property User)
+        user=${user:-root}
+    fi
+}
+
+create_user() {
+    select_user
+    id "$user" >/dev/null 2>&1 || useradd --system --no-create-home --home-dir "$home" --shell /bin/false "$user"
+    group=$(id -g "$user")
+    [ -d "$home" ] || install -d -m 750 -o "$user" -g "$group" "$home"
+}
+
+# Moves an uploaded binary to its place: install_binary VERSION UPLOAD.
+install_binary() {
+    if [ ! -x "$root/binaries/$1/nats-server" ]; then
+        mkdir -p "$root/binaries/$1"
+        mv -f "$2" "$root/binaries/$1/nats-server"
+    fi
+}
+
+begin_stage() {
+    rm -rf "$stage"
+    mkdir -p "$stage/config"
+    chmod 750 "$stage"
+    [ ! -e "$directory/current" ] || cp -a "$directory/current/." "$stage"
+    chgrp "$group" "$stage"
+    [ -e "$stage/environment" ] || write_file "$stage/environment" 600 0 ''
+}
+
+begin_revision() {
+    create_user
+    stage=$directory/revisions/new
+    begin_stage
+}
+
+# Begins a revision that is only tested, and leaves nothing behind: begin_trial DIRECTORY.
+begin_trial() {
+    select_user
+    id "$user" >/dev/null 2>&1 || user=root
+    group=$(id -g "$user")
+    stage=$1
+    trap 'rm -rf "$stage"' EXIT
+    begin_stage
+}
+
+# stage_file PATH BASE64
+stage_file() {
+    write_file "$stage/$1" 640 "$group" "$2"
+}
+
+# stage_binary VERSION PATH
+stage_binary() {
+    ln -sfn "$2" "$stage/nats-server"
+    printf %s "$1" >"$stage/version"
+    reported=$("$stage/nats-server" --version 2>&1) || true
+    if [ "$reported" != "nats-server: v$1" ]; then
+        echo "The binary does not report version $1 on this host: $reported"
+        exit "$INVALID"
+    fi
+}
+
+# stage_variable NAME BASE64_OF_LINE
+stage_variable() {
+    lines=$({ grep -v "^$1=" "$stage/environment" || true; printf %s "$2" | base64 -d; echo; } | sort | base64)
+    write_file "$stage/environment" 600 0 "$lines"
+}
+
+# Takes a variable from the environment of the running process, quoted as for systemd.
+stage_variable_of_process() {
+    line=$(tr '\0' '\n' <"/proc/$(unit_property MainPID)/environ" | grep "^$1=" | sed 's/["\\$`]/\\&/g; s/=/="/; s/$/"/')
+    [ -z "$line" ] || stage_variable "$1" "$(printf %s "$line" | base64)"
+}
+
+# Takes a variable from another server of this host: inherit_variable NAME INSTANCE UNMANAGED_UNIT.
+inherit_variable() (
+    select_server "$2"
+    [ -z "$3" ] || select_unmanaged_unit "$3"
+    stage_variable_of_process "$1"
+)
+
+# Copies the binary of the running process: stage_binary_of_process VERSION PATH.
+stage_binary_of_process() {
+    if [ ! -x "$2" ]; then
+        mkdir -p "$(dirname "$2")"
+        install -m 755 "/proc/$(unit_property MainPID)/exe" "$2.stretchc-new"
+        mv -f "$2.stretchc-new" "$2"
+    fi
+    stage_binary "$1" "$2"
+}
+
+# Installs a certificate or key, whose path the topology gives: install_file PATH BASE64.
+install_file() {
+    write_file "$1" 640 "$group" "$2"
+}
+
+test_stage() (
+    cd "$home" 2>/dev/null || cd /
+    set -a
+    . "$stage/environment"
+    output=$(runuser -u "$user" -- "$stage/nats-server" -t -c "$stage/config/nats.conf" 2>&1) || {
+        printf '%s\n' "$output"
+        exit "$INVALID"
+    }
+)
+
+revision_digest() {
+    (cd "$1" && find . -type f -exec sha256sum {} + | sort | digest)
+}
+
+switch_link() {
+    ln -sfn "$2" "$directory/$1.stretchc-new"
+    mv -fT "$directory/$1.stretchc-new" "$directory/$1"
+    sync "$directory"
+}
+
+# Makes the stage the current revision. Repeating that with the same content keeps the previous revision.
+commit_revision() {
+    content=$(revision_digest "$stage")
+    revision=revisions/$(printf %.12s "$content")
+    replaced=$(readlink "$directory/current" || true)
+    rm -f "$directory/rolled-back"
+    if [ -n "$replaced" ] && [ "$(revision_digest "$directory/current")" = "$content" ]; then
+        rm -rf "$stage"
+        return 0
+    fi
+    # A revision that was edited on the host still has the name of its original content.
+    [ "$revision" != "$replaced" ] || revision=$revision.restored
+    rm -rf "${directory:?}/$revision"
+    mv "$stage" "$directory/$revision"
+    sync "$directory/$revision/version" "$directory/$revision" "$directory/revisions"
+    [ -z "$replaced" ] || switch_link previous "$replaced"
+    write_setting changed-by "$plan"
+    switch_link current "$revision"
+    for old in "$directory"/revisions/*; do
+        case revisions/${old##*/} in
+        "$revision" | "$replaced") ;;
+        *) rm -rf "$old" ;;
+        esac
+    done
+}
+
+# Returns to the previous revision, but only if this plan has replaced it.
+revert_revision() {
+    [ -e "$directory/previous" ] && [ "$(read_setting changed-by)" = "$plan" ] || return 1
+    switch_link current "$(readlink "$directory/previous")"
+    rm -f "$directory/previous"
+    write_setting rolled-back "$plan"
+}
+
+# Makes the file that an adopted server reads include its current revision: redirect_configuration PATH KEPT BASE64.
+redirect_configuration() {
+    [ -e "$2" ] || cp -p "$1" "$2"
+    sync "$2"
+    write_file "$1" 644 0 "$3"
+}
+
+# Ends the installation or adoption of a server. From here on, it counts as managed.
+finish_setup() {
+    systemctl daemon-reload
+    write_setting user "$user"
+    write_setting setup "$1"
+    write_setting unit "$unit"
+}
+
+mark_first_start() {
+    [ -e "$directory/epoch" ] || write_setting first-start ''
+}
