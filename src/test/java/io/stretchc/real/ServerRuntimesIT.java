@@ -1,0 +1,250 @@
+package io.stretchc.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.CommandDriver;
+import io.stretchc.driver.ManualDriver;
+import io.stretchc.driver.ManualInstructions;
+import io.stretchc.driver.ProcessDriver;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.ssh.SshDriver;
+import io.stretchc.driver.ssh.SshHosts;
+import io.stretchc.lab.driver.LabDriver;
+import io.stretchc.lab.driver.LabFixture;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.ShellWord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Runs the contract test against each driver. */
+@EnabledOnOs(OS.LINUX)
+@SuppressWarnings("NullAway.Init") // setUpHost sets the fields before each test
+final class ServerRuntimesIT {
+    private static final ManualDriver MANUAL =
+            new ManualDriver(LostSite.recover("2.10.27"), ManualInstructions.AS_PLANNED, question -> false);
+
+    @Nested
+    final class Manual extends ServerRuntimeContract {
+        @Override
+        String lifecycle() {
+            return "{ kind: manual }";
+        }
+
+        @Override
+        ServerRuntime createRuntime(String topology) {
+            return MANUAL;
+        }
+    }
+
+    @Nested
+    final class LocalProcess extends ServerRuntimeContract {
+        @Override
+        String lifecycle() {
+            return "{ kind: process }";
+        }
+
+        @Override
+        ServerRuntime createRuntime(String topology) throws IOException {
+            return new ProcessDriver(
+                    Topologies.resolve(topology).backbone(),
+                    Map.of(),
+                    compile(topology, home),
+                    findBinary(VERSION),
+                    VERSION,
+                    Path.of(copiesDirectory()),
+                    ServerRuntimesIT::findBinary);
+        }
+    }
+
+    @Nested
+    final class InLab extends ServerRuntimeContract {
+        private LabFixture lab;
+
+        @Override
+        void setUpHost() throws LocalServerException {
+            lab = LabFixture.of(home, findBinary(VERSION), 21_600);
+        }
+
+        @Override
+        String lifecycle() {
+            return "{ kind: manual }";
+        }
+
+        @Override
+        String store() {
+            return lab.server().store().toString();
+        }
+
+        @Override
+        boolean deletesStores() {
+            return true;
+        }
+
+        @Override
+        ServerRuntime createRuntime(String topology) throws IOException {
+            Files.writeString(
+                    lab.server().configuration(), Topologies.compile(topology).get("STRETCH/servers/us_1.conf"));
+            LabDriver driver = lab.driver();
+            return new LabDriver(
+                    driver.home(),
+                    driver.name(),
+                    driver.cluster(),
+                    driver.environment(),
+                    driver.copiesDirectory(),
+                    ServerRuntimesIT::findBinary);
+        }
+    }
+
+    @Nested
+    final class Commands extends ServerRuntimeContract {
+        @Override
+        String lifecycle() {
+            Path script =
+                    Path.of("src/test/resources/io/stretchc/hosts/local-server").toAbsolutePath();
+            return Stream.of("start", "stop", "reload", "deploy", "install", "revert", "copy", "set_aside")
+                    .map(key -> "%1$s: [sh, '%2$s', %1$s, '%3$s', '{config}', '{store}', '{version}']"
+                            .formatted(key, script, home))
+                    .collect(Collectors.joining(", ", "{ kind: command, ", " }"));
+        }
+
+        @Override
+        void setUpHost() throws IOException {
+            for (String version : List.of("2.10.27", "2.11.17")) {
+                Files.createSymbolicLink(home.resolve(version), Binaries.of(version));
+            }
+        }
+
+        @Override
+        ServerRuntime createRuntime(String topology) throws IOException {
+            ResolvedTopology resolved = Topologies.resolve(topology);
+            return new CommandDriver(
+                    resolved.source().lifecycle(),
+                    resolved.backbone(),
+                    Map.of(),
+                    VERSION,
+                    compile(topology, home),
+                    "run",
+                    System.getenv("PATH"),
+                    MANUAL,
+                    (action, server) -> false);
+        }
+    }
+
+    @Nested
+    final class Ssh extends ServerRuntimeContract {
+        private final List<AutoCloseable> resources = new ArrayList<>();
+        private SystemdHosts hosts;
+
+        @Override
+        void setUpHost() throws IOException {
+            hosts = SystemdHosts.create(home.resolve("hosts"), 1);
+            resources.add(hosts);
+            String ssh = ShellWord.joinQuoted(
+                    hosts.onOperatorMachine(List.of("/usr/bin/ssh")).toArray(String[]::new));
+            Path wrapper = Files.writeString(home.resolve("ssh"), "#!/bin/sh\nexec " + ssh + " \"$@\"\n");
+            assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+        }
+
+        @AfterEach
+        void destroyHost() throws Exception {
+            Collections.reverse(resources);
+            for (AutoCloseable resource : resources) {
+                resource.close();
+            }
+        }
+
+        @Override
+        String lifecycle() {
+            return "{ kind: ssh, user: deploy }";
+        }
+
+        @Override
+        String host() {
+            return "h1";
+        }
+
+        @Override
+        String store() {
+            return "/var/lib/nats/us_1";
+        }
+
+        @Override
+        String copiesDirectory() {
+            return store();
+        }
+
+        @Override
+        String runOnHost(String script) {
+            return hosts.run(host(), script);
+        }
+
+        @Override
+        List<String> onOperatorMachine(List<String> command) {
+            return hosts.onOperatorMachine(command);
+        }
+
+        @Override
+        ServerRuntime createRuntime(String topology) throws IOException {
+            var workstation = new SshHosts.Workstation(
+                    Map.of("PATH", home + ":" + System.getenv("PATH"), "HOME", home.toString()),
+                    home,
+                    (version, machine) -> findBinary(version),
+                    InstantSource.system());
+            var sshHosts =
+                    new SshHosts(Topologies.resolve(topology), new ConfigCompiler(Topologies.templates()), workstation);
+            resources.add(sshHosts);
+            return new SshDriver(sshHosts, planWithOrdersAtRisk(), "plan-" + resources.size(), "run");
+        }
+
+        private Plan planWithOrdersAtRisk() {
+            Plan failover = LostSite.recover(VERSION.toString());
+            var loss = new LossEntry(
+                    "APP", "ORDERS", LossEntry.Impact.ONE_COPY_ALIVE, List.of(SERVER), 1, 1, "", null, null);
+            return new Plan(
+                    failover.scenario(),
+                    failover.cluster(),
+                    VERSION,
+                    failover.topology(),
+                    failover.snapshot(),
+                    failover.strategy(),
+                    List.of(loss),
+                    List.of(),
+                    null,
+                    List.of(),
+                    List.of());
+        }
+    }
+
+    private static Path compile(String topology, Path home) throws IOException {
+        Path out = home.resolve("out");
+        for (Map.Entry<String, String> file : Topologies.compile(topology).entrySet()) {
+            Path path = out.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+        return out;
+    }
+
+    private static Path findBinary(ServerVersion version) {
+        return Binaries.of(version.toString());
+    }
+}
