@@ -41,6 +41,14 @@ final class ClusterSourceOptions {
                 : LiveTopology.load(file, console);
         try (var live = new LiveSource(connectionOptions.connection(), console, topology.topology())) {
             return comparison.run(topology, live);
+        } catch (QueryFault e) {
+            if (e.reason() == QueryFault.Reason.UNREACHABLE && LiveHosts.areUsedBy(topology)) {
+                throw QueryFault.unreachable(
+                        e.getMessage() + "\nAfter a power failure, the servers wait until a plan starts them."
+                                + " To inspect the hosts and plan the next step, run: stretchc plan "
+                                + clusterArguments(file) + " -o plan.yaml");
+            }
+            throw e;
         }
     }
 

@@ -269,8 +269,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     }
 
     private static String describePreparation(ServerLocation server, PrepareServers action) {
-        return action.isFirstDeployment() || server.role().votesOnly()
-                ? "install on host " + server.host() + " with nats-server " + action.version()
+        if (action.isFirstDeployment()) {
+            return "install on host " + server.host() + " with nats-server " + action.version();
+        }
+        return server.role().votesOnly()
+                ? "update on host " + server.host() + " to the current topology and nats-server " + action.version()
                 : "install its systemd units and boot check on host " + server.host() + " (no restart)";
     }
 

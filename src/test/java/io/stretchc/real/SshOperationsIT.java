@@ -155,6 +155,7 @@ final class SshOperationsIT extends OnSystemdHosts {
         hosts.cutPower(SystemdHosts.concat(PARIS, MADRID));
         hosts.boot(MADRID);
 
+        assertThat(operator.run("status", SshOperator.TOPOLOGY).err()).contains("stretchc plan prod.yaml -o plan.yaml");
         assertExit(ExitCode.UNREACHABLE, operator.tryPlan());
         operator.plan("--lost", "paris");
         assertExit(ExitCode.REFUSED, operator.tryApply());
