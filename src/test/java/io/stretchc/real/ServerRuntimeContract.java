@@ -71,7 +71,7 @@ abstract class ServerRuntimeContract {
 
     private String topology = "";
     private int monitorPort;
-    private ServerRuntime runtime;
+    ServerRuntime runtime;
 
     /** Returns the value of {@code lifecycle} in the topology. */
     abstract String lifecycle();

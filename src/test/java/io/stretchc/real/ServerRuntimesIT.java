@@ -19,6 +19,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.steps.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
@@ -162,6 +164,21 @@ final class ServerRuntimesIT {
                     hosts.onOperatorMachine(List.of("/usr/bin/ssh")).toArray(String[]::new));
             Path wrapper = Files.writeString(home.resolve("ssh"), "#!/bin/sh\nexec " + ssh + " \"$@\"\n");
             assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+        }
+
+        @Test
+        void copyThatCouldFillTheDiskIsRefused() {
+            runOnHost("""
+                    mkdir -p %1$s
+                    mount -t tmpfs -o size=100m none %1$s
+                    install -D /etc/passwd %1$s/jetstream/APP/streams/ORDERS/1.blk
+                    """.formatted(store()));
+
+            assertThat(runtime.copy(SERVER))
+                    .isInstanceOfSatisfying(
+                            Driver.Outcome.Failed.class,
+                            failure -> assertThat(failure.why()).contains("100 MiB free", "--no-copy-stores"));
+            assertThat(runOnHost("ls " + store())).isEqualTo("jetstream");
         }
 
         @AfterEach
