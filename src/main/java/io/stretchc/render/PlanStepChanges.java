@@ -78,11 +78,13 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     @Override
     public List<PlanChange> fenceServers(FenceServers action) {
+        String condition =
+                action.cause() == FenceServers.Cause.FAILOVER ? " if it is reachable, and record the loss" : "";
         return action.fencedServers().stream()
                 .map(server -> new PlanChange(
                         Kind.CHANGE,
                         subject(server.role(), server.server()),
-                        List.of("fence on host " + server.host())))
+                        List.of("fence on host " + server.host() + condition)))
                 .toList();
     }
 
