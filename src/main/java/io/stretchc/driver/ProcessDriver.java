@@ -114,7 +114,7 @@ public record ProcessDriver(
                 ServerModel.undeclared(action.server(), action.role(), new SiteName(cluster.name()), "", "");
         return applyOperation(
                 findServer(action.server(), action.role()).orElseGet(() -> toLocalServer(undeclared)), server -> {
-                    boolean wasRunning = Processes.kill(server::isRunBy) > 0;
+                    boolean wasRunning = Processes.killAnyVersion(server);
                     Optional.ofNullable(formerConfigurations.get(action.server()))
                             .ifPresent(text -> ServerFile.deleteIfUnedited(server.configuration(), text));
                     return new Outcome.Acted(

@@ -3,8 +3,10 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CommandDriver;
 import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ManualInstructions;
@@ -20,6 +22,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -164,6 +167,17 @@ final class ServerRuntimesIT {
                     hosts.onOperatorMachine(List.of("/usr/bin/ssh")).toArray(String[]::new));
             Path wrapper = Files.writeString(home.resolve("ssh"), "#!/bin/sh\nexec " + ssh + " \"$@\"\n");
             assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+        }
+
+        @Test
+        void serverWithoutAKnownUnitIsNotReportedAsFenced() {
+            var fence = new FenceServers(
+                    List.of(new ServerLocation(SERVER, Role.SERVER, host())), FenceServers.Cause.FAILOVER);
+
+            assertThat(runtime.fence(fence))
+                    .isInstanceOfSatisfying(
+                            Driver.Outcome.Acted.class,
+                            outcome -> assertThat(outcome.what()).startsWith("`us_1` was not fenced"));
         }
 
         @Test

@@ -80,12 +80,4 @@ public record LocalServer(
                 ports,
                 namespace);
     }
-
-    /** Returns whether a command line runs this server, with any nats-server binary. */
-    public boolean isRunBy(List<String> commandLine) {
-        return commandLine.equals(command())
-                || (commandLine.size() == 3
-                        && commandLine.get(0).endsWith("nats-server")
-                        && commandLine.subList(1, 3).equals(command().subList(1, 3)));
-    }
 }

@@ -66,6 +66,11 @@ public final class Processes {
         return kill(c -> isServerBelow(directory, c));
     }
 
+    /** Kills a server whichever nats-server binary it runs. Returns whether it was running. */
+    public static boolean killAnyVersion(LocalServer server) {
+        return kill(command -> command.equals(server.command()) || isServerBelow(server.configuration(), command)) > 0;
+    }
+
     /** Kills the processes with such a command line, and waits until they have ended. Returns how many there were. */
     public static int kill(Predicate<List<String>> matcher) {
         List<ProcessHandle> found = findByCommandLine(matcher);

@@ -45,7 +45,12 @@ record Fencing(SshHosts hosts) {
                                     && inventory.find(server).isPresent())
                             .toList());
         });
-        return describe(fenced.stream().flatMap(List::stream).toList(), unreachable);
+        List<ServerLocation> notInstalled = servers.stream()
+                .filter(server -> inventory.isInspected(server.host())
+                        && inventory.find(server).isEmpty())
+                .toList();
+        return describe(
+                fenced.stream().flatMap(List::stream).toList(), ServerLocation.names(notInstalled), unreachable);
     }
 
     private void recordLoss(String host, List<ServerLocation> servers, long epoch) throws HostException {
@@ -72,10 +77,15 @@ record Fencing(SshHosts hosts) {
         }
     }
 
-    private static String describe(List<ServerName> fenced, List<String> unreachable) {
+    private static String describe(List<ServerName> fenced, List<ServerName> notInstalled, List<String> unreachable) {
         var sentences = new ArrayList<String>();
         if (!fenced.isEmpty()) {
-            sentences.add(Messages.format("Stopped and masked %s.", fenced));
+            sentences.add(Messages.format("Stopped and fenced %s.", fenced));
+        }
+        if (!notInstalled.isEmpty()) {
+            sentences.add(Messages.format("""
+                    %s [was|were] not fenced: no systemd unit is known for [it|them]. Check that nothing on [its \
+                    host|their hosts] starts nats-server.""", notInstalled));
         }
         if (!unreachable.isEmpty()) {
             sentences.add(Messages.format("""
