@@ -81,6 +81,10 @@ public enum ServerFact {
     CONFIG_DIGEST,
     /** A request in the system account makes a server reload its configuration. */
     RELOAD_BY_REQUEST,
+    /** HEALTHZ can check one account, and lists every stream that fails. */
+    HEALTH_CHECK_BY_ACCOUNT,
+    /** HEALTHZ only reports. Before, it restarts or resets the streams and consumers that it finds inconsistent. */
+    HEALTH_CHECK_CHANGES_NOTHING,
 
     // Configuration
     /** A server whose accounts have users refuses leaf nodes without credentials. */

@@ -51,6 +51,8 @@ class ServerFactTest {
         STEP_DOWN_NAMES_SUCCESSOR    2.10.99 | 2.11.0
         CONFIG_DIGEST                2.10.99 | 2.11.0
         RELOAD_BY_REQUEST            2.9.99  | 2.10.0
+        HEALTH_CHECK_BY_ACCOUNT      2.10.26 | 2.10.27
+        HEALTH_CHECK_CHANGES_NOTHING 2.11.16 | 2.11.17
         LEAF_NODES_LOG_IN            2.11.99 | 2.12.0
         LEAF_REMOTE_NKEY             2.10.7  | 2.10.8
         NO_AUTH_USER_NKEY            2.10.7  | 2.10.8
