@@ -72,7 +72,7 @@ public final class LiveCluster implements AutoCloseable {
     /** Observes the cluster once. The timeouts of the first call apply to all later ones. */
     public ClusterSnapshot observe(ExpectedCluster expected, Timeouts timeouts) throws QueryFault {
         if (observer == null) {
-            observer = new Observer(system, accounts, timeouts, clock::now);
+            observer = new Observer(system, accounts, timeouts, clock::now).withAccounts();
         }
         ClusterSnapshot snapshot = observer.observe(expected);
         var gaps = new ArrayList<>(snapshot.gaps());
@@ -82,8 +82,7 @@ public final class LiveCluster implements AutoCloseable {
                 gaps.add(gap);
             }
         });
-        return new ClusterSnapshot(
-                snapshot.cluster(), snapshot.domain(), snapshot.servers(), snapshot.meta(), snapshot.streams(), gaps);
+        return snapshot.withGaps(gaps);
     }
 
     private Gap explainMissingCredentials(Gap gap) {

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.codec;
 
+import io.stretchc.cluster.snapshot.AccountState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
@@ -25,6 +26,10 @@ public record SnapshotDocument(
         @JsonProperty("meta") MetaGroup meta,
         @JsonProperty("streams") List<StreamState> streams,
         @JsonProperty("gaps") @Stored(isVolatile = true) List<Gap> gaps,
+
+        @JsonProperty("accounts") @Stored(isVolatile = true, optional = true)
+        List<AccountState> accounts,
+
         @JsonProperty("checksum") @Nullable String checksum) {
 
     /** Prepares a snapshot for writing, with its secrets redacted. */
@@ -38,10 +43,11 @@ public record SnapshotDocument(
                 snapshot.meta(),
                 snapshot.streams().stream().map(StreamState::redacted).toList(),
                 snapshot.gaps(),
+                snapshot.accounts(),
                 null);
     }
 
     ClusterSnapshot toSnapshot() {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps);
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts);
     }
 }

@@ -1,5 +1,10 @@
 package io.stretchc.cluster.observe;
 
+import io.stretchc.platform.system.Threads;
+import java.util.concurrent.Future;
+import java.util.concurrent.ExecutorService;
+import java.util.Map;
+import io.stretchc.cluster.snapshot.AccountState;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -31,12 +36,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a live cluster without changing it. An observation has four phases:
+ * Observes a live cluster without changing it. An observation has five phases:
  *
  * <ol>
  *   <li>Ping all servers over the system account, to find out which are running.
  *   <li>Request each server's JetStream state and replicas ({@link JetStreamReader}).
  *   <li>For accounts with credentials, list the streams that the meta leader knows ({@link AccountLister}).
+ *   <li>On request, read the accounts of a cluster in operator mode ({@link AccountReader}), during the previous phase.
  *   <li>Check whether lagging members keep up with their leaders ({@link CatchUpProbe}).
  * </ol>
  *
@@ -48,6 +54,7 @@ public final class Observer {
     private final SortedMap<String, ClusterQuery> accounts;
     private final InstantSource clock;
     private boolean readsConfigurations = true;
+    private boolean readsAccounts;
     private Timeouts timeouts;
 
     /**
@@ -70,6 +77,15 @@ public final class Observer {
      */
     public Observer withoutConfigurations() {
         readsConfigurations = false;
+        return this;
+    }
+
+    /**
+     * Adds the accounts of a cluster in operator mode to the observation, at one request for each. It has no effect
+     * together with {@link #withoutConfigurations}.
+     */
+    public Observer withAccounts() {
+        readsAccounts = true;
         return this;
     }
 
@@ -158,8 +174,24 @@ public final class Observer {
             reports.addAll(withoutStoppedServers(reader.readAll(responding, secondReading)));
             return secondReading;
         };
-        AccountLister.Result result = new AccountLister(accounts, timeouts, hasMetaLeader)
-                .read(firstReading, hasMetaLeader && readsConfigurations ? peers : null, gaps, readAgain);
+        List<ServerState> accountServers = reports.stream()
+                .filter(r -> readsAccounts && r.isInOperatorMode())
+                .map(ServerReport::state)
+                .filter(s -> s.cluster().equals(cluster) && s.jetstream() == ServerState.JetStream.ENABLED)
+                .toList();
+        AccountLister.Result result;
+        List<AccountState> accountStates;
+        ExecutorService background = Threads.pool("accounts", 1);
+        try {
+            Future<List<AccountState>> reading = background.submit(
+                    () -> new AccountReader(system, timeouts, accountServers, gaps).read(hasMetaLeader));
+            result = new AccountLister(accounts, timeouts, hasMetaLeader)
+                    .read(firstReading, hasMetaLeader && readsConfigurations ? peers : null, gaps, readAgain);
+            accountStates = Threads.await(
+                    reading, QueryFault.class, () -> QueryFault.lost("Interrupted while querying the servers."));
+        } finally {
+            background.shutdownNow();
+        }
         gaps.addAll(result.replicas().gaps());
         StreamListing listed = result.listed();
         if (listed.hasStreamsMissingFrom(result.replicas())) {
@@ -175,8 +207,16 @@ public final class Observer {
                 servers,
                 RaftGroupParser.assembleMetaGroup(reports, domain),
                 streams,
-                List.copyOf(gaps));
+                List.copyOf(gaps),
+                withUsage(accountStates, streams));
         return RestartedPeers.markUnconfirmed(new CatchUpProbe(system, timeouts).probe(snapshot));
+    }
+
+    private static List<AccountState> withUsage(List<AccountState> accounts, List<StreamState> streams) {
+        Map<String, List<StreamState>> byAccount = streams.stream().collect(Collectors.groupingBy(StreamState::account));
+        return accounts.stream()
+                .map(account -> account.withUsageOf(byAccount.getOrDefault(account.id(), List.of())))
+                .toList();
     }
 
     private List<ServerReport> withoutStoppedServers(List<ServerReport> reports) {

@@ -62,7 +62,7 @@ record ServerReplies(
                 usage,
                 ReportedSettings.of(varz, accounts),
                 links());
-        return new ServerReport(identity.with(jetStreamState(), now), meta);
+        return new ServerReport(identity.with(jetStreamState(), now), meta, ReportedSettings.isOperatorMode(varz));
     }
 
     private JetStream jetStreamState() {

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param servers the servers that responded; an unreachable server appears only as a member of Raft groups
  * @param streams the streams of all accounts that could be observed
  * @param gaps what could not be observed, and why
+ * @param accounts in operator mode, the accounts that have JetStream or streams, sorted by id; otherwise empty. Their
+ *     owners renew and change them at any time, so fingerprints leave them out
  */
 public record ClusterSnapshot(
         @JsonProperty("cluster") String cluster,
@@ -38,7 +40,13 @@ public record ClusterSnapshot(
         @JsonProperty("servers") List<ServerState> servers,
         @JsonProperty("meta") MetaGroup meta,
         @JsonProperty("streams") List<StreamState> streams,
-        @JsonProperty("gaps") @Stored(isVolatile = true) List<Gap> gaps) {
+        @JsonProperty("gaps") @Stored(isVolatile = true) List<Gap> gaps,
+
+        @JsonProperty("accounts") @Stored(isVolatile = true, optional = true)
+        List<AccountState> accounts) {
+    /** As many characters of an account's id as tell accounts with the same name apart. */
+    private static final int SHORT_ID_LENGTH = 8;
+
     public ClusterSnapshot {
         servers = servers.stream()
                 .sorted(Comparator.comparing((ServerState s) -> s.name().text())
@@ -48,6 +56,49 @@ public record ClusterSnapshot(
                 .sorted(Comparator.comparing(StreamState::account).thenComparing(StreamState::name))
                 .toList();
         gaps = gaps.stream().sorted().distinct().toList();
+        accounts = accounts.stream()
+                .sorted(Comparator.comparing(AccountState::id))
+                .toList();
+    }
+
+    /** Creates a snapshot without accounts. */
+    public ClusterSnapshot(
+            String cluster,
+            @Nullable String domain,
+            List<ServerState> servers,
+            MetaGroup meta,
+            List<StreamState> streams,
+            List<Gap> gaps) {
+        this(cluster, domain, servers, meta, streams, gaps, List.of());
+    }
+
+    /** Finds an account by the id that its streams have. Empty outside operator mode, and if it was not observed. */
+    public Optional<AccountState> account(String id) {
+        return accounts.stream().filter(account -> account.id().equals(id)).findFirst();
+    }
+
+    /**
+     * Returns the name under which an account is displayed, which is not sanitized: the name in its JWT, or else its
+     * id. Names need not be unique, so a shared one is followed by the beginning of the id.
+     */
+    public String accountName(String id) {
+        String name = account(id).map(AccountState::name).orElse("");
+        if (name.isBlank()) {
+            return id;
+        }
+        boolean isShared = accounts.stream()
+                .anyMatch(other -> other.name().equals(name) && !other.id().equals(id));
+        return isShared ? name + " (" + id.substring(0, Math.min(id.length(), SHORT_ID_LENGTH)) + ")" : name;
+    }
+
+    /** Returns a copy with the given accounts. */
+    public ClusterSnapshot withAccounts(List<AccountState> newAccounts) {
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, newAccounts);
+    }
+
+    /** Returns a copy with the given gaps. */
+    public ClusterSnapshot withGaps(List<Gap> newGaps) {
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, newGaps, accounts);
     }
 
     /**
@@ -77,7 +128,7 @@ public record ClusterSnapshot(
 
     /** Returns a copy with the given servers, meta group and streams. */
     public ClusterSnapshot with(List<ServerState> newServers, MetaGroup newMeta, List<StreamState> newStreams) {
-        return new ClusterSnapshot(cluster, domain, newServers, newMeta, newStreams, gaps);
+        return new ClusterSnapshot(cluster, domain, newServers, newMeta, newStreams, gaps, accounts);
     }
 
     private static StreamState mapMembers(StreamState stream, BiFunction<Group, Member, Member> mapper) {

@@ -39,6 +39,11 @@ public record Gap(
         return new Gap(Kind.ACCOUNT.prefix + account, reason);
     }
 
+    /** Creates a gap in the state of accounts that cannot be attributed to any one of them. */
+    public static Gap ofAccounts(String reason) {
+        return new Gap("accounts", reason);
+    }
+
     public static Gap ofStream(String account, String stream, String reason) {
         return new Gap(Kind.STREAM.prefix + account + "/" + stream, reason);
     }

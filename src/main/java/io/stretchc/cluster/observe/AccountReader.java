@@ -1,0 +1,159 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * Reads the accounts of a cluster in operator mode, with the system account alone. ACCOUNTZ has their claims, and needs
+ * no meta leader. The streams of a deleted account vanish from JSZ; only HEALTHZ shows that they are still assigned.
+ */
+final class AccountReader {
+    private static final int PARALLEL_REQUESTS = 64;
+
+    private final ClusterQuery system;
+    private final Timeouts timeouts;
+    private final List<ServerState> servers;
+    private final Collection<Gap> gaps;
+
+    /** The servers that missed a reply. They get no further request, so that hundreds do not time out in turn. */
+    private final Map<String, ServerState> unresponsive = new ConcurrentHashMap<>();
+
+    private record Request(ServerState server, String endpoint, ObjectNode options) {}
+
+    /** Prepares to query the given servers. The connected one is preferred, because it is the nearest. */
+    AccountReader(ClusterQuery system, Timeouts timeouts, List<ServerState> servers, Collection<Gap> gaps) {
+        String connectedId = system.serverId();
+        this.system = system;
+        this.timeouts = timeouts;
+        this.servers = servers.stream()
+                .sorted(Comparator.comparing((ServerState s) -> !s.now().id().equals(connectedId))
+                        .thenComparing(ServerState::name))
+                .toList();
+        this.gaps = gaps;
+    }
+
+    /**
+     * Returns the accounts that have JetStream or streams, without their usage.
+     *
+     * @param hasMetaLeader without a meta leader, HEALTHZ checks no streams
+     */
+    List<AccountState> read(boolean hasMetaLeader) throws QueryFault {
+        SortedMap<String, AccountReport> reports = readClaims();
+        SortedMap<String, List<String>> unhealthyStreams =
+                hasMetaLeader ? findUnhealthyStreams(reports.values()) : new TreeMap<>();
+        var accounts = new ArrayList<AccountState>();
+        reports.forEach((id, report) -> {
+            if (report.hasJetStream()) {
+                accounts.add(report.toState(List.of()));
+            } else if (!unhealthyStreams.getOrDefault(id, List.of()).isEmpty()) {
+                accounts.add(report.toState(unhealthyStreams.getOrDefault(id, List.of())));
+            }
+        });
+        unhealthyStreams.forEach((id, streams) -> {
+            if (streams.isEmpty() && !reports.containsKey(id)) {
+                accounts.add(new AccountState(id, "", AccountState.Status.NOT_LOADED, null, List.of(), List.of()));
+            }
+        });
+        if (!unresponsive.isEmpty()) {
+            List<?> names =
+                    unresponsive.values().stream().map(ServerState::name).sorted().toList();
+            gaps.add(Gap.ofAccounts(Messages.format(
+                    "%s did not report on [its|their] accounts, so an expired or deleted one may be missed", names)));
+        }
+        return accounts;
+    }
+
+    /** Asks for each account one of the servers that have loaded it. Servers load accounts on demand. */
+    private SortedMap<String, AccountReport> readClaims() throws QueryFault {
+        List<JsonNode> listings = send(servers.stream()
+                .map(server -> new Request(server, "ACCOUNTZ", options()))
+                .toList());
+        var requests = new TreeMap<String, Request>();
+        for (int i = 0; i < servers.size(); i++) {
+            for (String id : JsonText.texts(listings.get(i).path("accounts"))) {
+                requests.putIfAbsent(id, new Request(servers.get(i), "ACCOUNTZ", options().put("account", id)));
+            }
+        }
+        var reports = new ConcurrentSkipListMap<String, AccountReport>();
+        var tasks = new ArrayList<Callable<Boolean>>();
+        requests.forEach((id, request) -> tasks.add(() -> {
+            JsonNode detail = send(request).path("account_detail");
+            return detail.isObject() && reports.put(id, AccountReport.parse(id, detail)) == null;
+        }));
+        JetStreamReader.runInParallel(tasks, PARALLEL_REQUESTS);
+        return reports;
+    }
+
+    /**
+     * Returns the streams that fail a health check, by account. An account that has streams, but that a server cannot
+     * load, has an entry too.
+     */
+    private SortedMap<String, List<String>> findUnhealthyStreams(Collection<AccountReport> reports) throws QueryFault {
+        var requests = new ArrayList<Request>();
+        for (ServerState server : servers) {
+            if (ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version())) {
+                requests.add(new Request(server, "HEALTHZ", options().put("details", true)));
+            } else if (ServerFact.HEALTH_CHECK_BY_ACCOUNT.isTrueFor(server.version())) {
+                // The check would reset groups that it finds inconsistent. These accounts run none.
+                reports.stream()
+                        .filter(report -> report.isExpired() && !report.hasJetStream())
+                        .map(report -> options().put("details", true).put("account", report.id()))
+                        .forEach(options -> requests.add(new Request(server, "HEALTHZ", options)));
+            }
+        }
+        var streams = new TreeMap<String, List<String>>();
+        for (JsonNode health : send(requests)) {
+            for (JsonNode error : health.path("errors")) {
+                if (error.hasNonNull("account")) {
+                    List<String> names = streams.computeIfAbsent(
+                            error.path("account").asText(), account -> new ArrayList<>());
+                    if (error.hasNonNull("stream")) {
+                        names.add(error.path("stream").asText());
+                    }
+                }
+            }
+        }
+        return streams;
+    }
+
+    private static ObjectNode options() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    private List<JsonNode> send(List<Request> requests) throws QueryFault {
+        var tasks = new ArrayList<Callable<JsonNode>>();
+        requests.forEach(request -> tasks.add(() -> send(request)));
+        return JetStreamReader.runInParallel(tasks, PARALLEL_REQUESTS);
+    }
+
+    /** Returns the {@code data} of the reply, or a missing node. */
+    private JsonNode send(Request request) throws QueryFault {
+        ServerState server = request.server();
+        if (unresponsive.containsKey(server.now().id())) {
+            return JsonNodeFactory.instance.missingNode();
+        }
+        ClusterQuery.Reply reply = ServerReplyParser.request(
+                system, server, request.endpoint(), JsonText.toLine(request.options()), timeouts.request());
+        if (!(reply instanceof ClusterQuery.Reply.Answer)) {
+            unresponsive.put(server.now().id(), server);
+        }
+        return reply.tree().path("data");
+    }
+}

@@ -1,0 +1,108 @@
+package io.stretchc.cluster.snapshot;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An account of a cluster in operator mode, as the system account sees it. Other accounts have no such record: their
+ * name is their id, and their limits are in the topology.
+ *
+ * @param id the public key, by which streams and the topology refer to the account
+ * @param name the name in its JWT; empty if it is unknown. Display {@link ClusterSnapshot#accountName} instead
+ * @param expires when its JWT expires; null if it does not, or if that is unknown
+ * @param tiers its JetStream limits, either one for each allowed replica count or one for all; empty if it has no
+ *     JetStream, or if no server has its JWT
+ * @param stoppedStreams the streams that are still assigned to servers, which do not run them because the account is
+ *     not usable. They are not among the streams of the snapshot
+ */
+public record AccountState(
+        @JsonProperty("id") String id,
+        @JsonProperty("name") String name,
+        @JsonProperty("status") Status status,
+        @JsonProperty("expires") @Nullable Instant expires,
+        @JsonProperty("tiers") @Stored(optional = true) List<AccountTier> tiers,
+
+        @JsonProperty("stopped_streams") @Stored(optional = true)
+        List<String> stoppedStreams) {
+    public AccountState {
+        tiers = tiers.stream()
+                .sorted(Comparator.comparingInt(AccountTier::replicas))
+                .toList();
+        stoppedStreams = stoppedStreams.stream().sorted().distinct().toList();
+    }
+
+    /** Whether clients can use the streams of an account. */
+    public enum Status {
+        @JsonProperty("active")
+        ACTIVE,
+        /** Servers refuse its clients. They keep running its streams until they restart. */
+        @JsonProperty("expired")
+        EXPIRED,
+        /** It was deleted from the resolver. Servers have stopped its streams, and keep their data. */
+        @JsonProperty("deleted")
+        DELETED,
+        /** Its JWT no longer enables JetStream. Servers have stopped its streams, and keep their data. */
+        @JsonProperty("jetstream_disabled")
+        JETSTREAM_DISABLED,
+        /** Streams are assigned to it, but the servers cannot load it: it expired or was deleted before they started. */
+        @JsonProperty("not_loaded")
+        NOT_LOADED
+    }
+
+    /** Returns this account with the use of its limits by the given streams, which are its own. */
+    public AccountState withUsageOf(Collection<StreamState> streams) {
+        List<AccountTier> used =
+                tiers.stream().map(tier -> tier.withUsageOf(streams)).toList();
+        return new AccountState(id, name, status, expires, used, stoppedStreams);
+    }
+
+    public boolean isActive() {
+        return status == Status.ACTIVE;
+    }
+
+    /** Returns the limits that apply to streams with this many replicas; empty if the account allows none. */
+    public Optional<AccountTier> tierFor(int replicas) {
+        return tiers.stream().filter(tier -> tier.covers(replicas)).findFirst();
+    }
+
+    /** Returns whether a stream may have this many replicas. */
+    public boolean allowsReplicas(int replicas) {
+        return tierFor(replicas).isPresent();
+    }
+
+    /**
+     * Says why further streams would not fit the limits, in a clause such as "its tier R3 would need 11 streams, and
+     * the limit is 10".
+     *
+     * @param storage {@code file} or {@code memory}
+     * @param bytesEach what each of them holds or reserves on one replica
+     */
+    public Optional<String> explainExcessOfNewStreams(int count, int replicas, String storage, long bytesEach) {
+        return explainExcess(replicas, tier -> tier.usageOfNewStreams(count, replicas, storage, bytesEach));
+    }
+
+    /** Says in a clause why these streams of the account cannot all have the given replica count at the same time. */
+    public Optional<String> explainExcessOfScaling(Collection<StreamState> streams, int replicas) {
+        return explainExcess(replicas, tier -> tier.usageOfScaling(streams, replicas));
+    }
+
+    private Optional<String> explainExcess(int replicas, Function<AccountTier, AccountUsage> further) {
+        Optional<AccountTier> tier = tierFor(replicas);
+        if (tier.isPresent()) {
+            return tier.get().explainExcess(further.apply(tier.get()));
+        }
+        if (tiers.isEmpty()) {
+            return Optional.of("it has no JetStream limits");
+        }
+        List<String> names = tiers.stream().map(AccountTier::name).toList();
+        return Optional.of(Messages.format("it has no tier R%s, only %s", replicas, String.join(", ", names)));
+    }
+}
