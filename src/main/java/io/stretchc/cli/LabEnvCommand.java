@@ -5,6 +5,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
+import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Parameters;
         name = "env",
         description = {
             "Print shell variables that connect the nats CLI to a lab.",
-            "The output contains the lab's generated password, which works only for this lab."
+            "The output contains the lab's generated password, which works only for this lab. For a lab with"
+                    + " tenants, it names a creds file instead."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -48,22 +50,47 @@ final class LabEnvCommand extends AbstractCommand {
 
     @Override
     ExitCode run(Console console) throws LocalServerException {
-        LabState lab = selection.selectWithoutTargets(console, arguments).state();
+        SelectedLab selected = selection.selectWithoutTargets(console, arguments);
+        LabState lab = selected.state();
         LabState.Cluster cluster = lab.backbone();
         String name = account == null ? cluster.systemAccount() : account;
-        if (!name.equals(cluster.systemAccount()) && !cluster.accounts().contains(name)) {
-            throw LocalServerException.invalid(Messages.format(
-                    "the lab has no account `%s`\n\nSystem account: `%s`. Other accounts: %s.",
-                    name, cluster.systemAccount(), cluster.accounts()));
+        LabOperator operator = cluster.operator();
+        if (operator == null) {
+            if (!name.equals(cluster.systemAccount()) && !cluster.accounts().contains(name)) {
+                throw unknownAccount(name, cluster.systemAccount(), cluster.accounts());
+            }
+            exportUrls(console, lab);
+            export(console, "NATS_USER", cluster.userIn(name));
+            export(console, "NATS_PASSWORD", lab.password());
+        } else {
+            LabOperator.Account found = operator.findAccount(name)
+                    .orElseThrow(() -> unknownAccount(
+                            name,
+                            operator.systemAccount().name(),
+                            operator.tenants().stream()
+                                    .map(LabOperator.Account::name)
+                                    .toList()));
+            exportUrls(console, lab);
+            export(
+                    console,
+                    "NATS_CREDS",
+                    selected.home().credsFile(lab.name(), found).toString());
         }
+        return ExitCode.OK;
+    }
+
+    private static LocalServerException unknownAccount(String name, String systemAccount, List<String> others) {
+        return LocalServerException.invalid(Messages.format(
+                "the lab has no account `%s`\n\nSystem account: `%s`. Other accounts: %s.",
+                name, systemAccount, others));
+    }
+
+    private static void exportUrls(Console console, LabState lab) {
         String urls = Lab.members(lab).stream()
-                .filter(s -> s.cluster().equals(cluster.name()))
+                .filter(s -> s.cluster().equals(lab.backbone().name()))
                 .map(LocalServer::url)
                 .collect(Collectors.joining(","));
         export(console, "NATS_URL", urls);
-        export(console, "NATS_USER", cluster.userIn(name));
-        export(console, "NATS_PASSWORD", lab.password());
-        return ExitCode.OK;
     }
 
     private static void export(Console console, String name, String value) {

@@ -19,8 +19,10 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.lab.nats.OperatorIssuer;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabName;
+import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabSpec;
 import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerVersion;
@@ -56,6 +58,7 @@ import picocli.CommandLine.Parameters;
             "  stretchc lab up topologies/stretch.yaml",
             "  stretchc lab up topologies/stretch.yaml --server-version 2.10.27 --server-version us=2.15.1",
             "  stretchc lab up topologies/stretch.yaml --name second --ports 15000",
+            "  stretchc lab up topologies/stretch.yaml --tenants 10",
             "  stretchc lab up topologies/stretch.yaml --netns --delay 40ms --jitter 5ms --loss 1%%"
         })
 final class LabUpCommand extends AbstractCommand {
@@ -78,6 +81,14 @@ final class LabUpCommand extends AbstractCommand {
     @Mixin
     private final LabNetworkOptions network = new LabNetworkOptions();
 
+    @Option(
+            names = "--tenants",
+            paramLabel = "N",
+            description =
+                    "Run in operator (JWT) mode with N accounts besides the system account: those of the topology,"
+                            + " and further ones for which stretchc gets no credentials.")
+    private @Nullable Integer tenants;
+
     @Option(names = "--no-streams", description = "Do not create the declared streams.")
     private boolean noStreams;
 
@@ -92,6 +103,9 @@ final class LabUpCommand extends AbstractCommand {
         WanProfile distance = network.distance();
         if (network.usesNamespaces && network.firstPort != null) {
             throw new UsageException("--ports cannot be used with --netns, which gives each server its own address");
+        }
+        if (tenants != null) {
+            OptionChecks.requireInRange("--tenants", tenants, 1, LabOperator.MAX_TENANTS);
         }
         Instant start = Instant.now();
         Map<String, ServerVersion> versions = parseVersions();
@@ -109,7 +123,9 @@ final class LabUpCommand extends AbstractCommand {
                 distance,
                 s -> Objects.requireNonNull(binaries.get(versionOf(s, versions, topology))),
                 compiler::compile,
-                LabKeys.generate());
+                tenants == null
+                        ? LabKeys.generate()
+                        : LabKeys.generate().withOperator(OperatorIssuer.issue(oldest.source(), tenants)));
         Lab.Opened opened =
                 Lab.createOrOpen(LabCatalog.of(console.environment()).home(), plan, console.environment());
         try (Lab openLab = opened.lab()) {

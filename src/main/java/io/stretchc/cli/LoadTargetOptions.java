@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.application.lab.LabAccess;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
@@ -64,6 +65,12 @@ final class LoadTargetOptions {
         ClusterConnectionSettings clusterSettings =
                 connectionOptions.connection().findCredentials(console, topology);
         String name = accountName == null ? defaultAccount : accountName;
+        Optional<LabOperator.Account> tenant = findTenant(console, topology, name);
+        if (tenant.isPresent()) {
+            ConnectionSettings settings =
+                    clusterSettings.system().with(tenant.get().credentials());
+            return new Account(tenant.get().id(), settings, clusterSettings);
+        }
         if (clusterSettings.accounts().isEmpty() && accountName == null) {
             return new Account("", clusterSettings.system(), clusterSettings);
         }
@@ -86,5 +93,15 @@ final class LoadTargetOptions {
                     Pass `--account-context ACCOUNT=CONTEXT`.""", name, clusterSettings.accounts().keySet()));
         }
         return new Account(name, settings, clusterSettings);
+    }
+
+    /** Finds an account in a lab with tenants. The load and the audit are its applications, and have its credentials. */
+    private Optional<LabOperator.Account> findTenant(
+            Console console, @Nullable ResolvedTopology topology, @Nullable String name) throws CredentialsException {
+        return name == null
+                ? Optional.empty()
+                : findLab(console, topology)
+                        .map(lab -> lab.backbone().operator())
+                        .flatMap(operator -> operator.findAccount(name));
     }
 }

@@ -11,11 +11,14 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Creates the streams that a topology declares in its lab. A stream that exists as declared is left unchanged. */
 public record DeclaredStreams(Console console, LabState lab, ResolvedTopology topology) {
@@ -31,7 +34,7 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
             return true;
         }
         boolean allExist = true;
-        try (var live = LiveCluster.connect(console.clock(), LabAccess.connectionSettingsFor(lab, lab.backbone()))) {
+        try (var live = LiveCluster.connect(console.clock(), credentialsFor(streams))) {
             for (StreamSpec stream : streams) {
                 Optional<String> failure = createWithRetries(live, stream);
                 if (failure.isPresent()) {
@@ -46,6 +49,18 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
             throw LocalServerException.unreachable(e.getMessage());
         }
         return allExist;
+    }
+
+    /** Returns the credentials of the applications that own the streams, by the topology's names of their accounts. */
+    private ClusterConnectionSettings credentialsFor(List<StreamSpec> streams) {
+        var owners = new TreeMap<String, ConnectionSettings>();
+        streams.stream()
+                .map(stream -> stream.account().text())
+                .distinct()
+                .forEach(account -> LabAccess.findApplicationSettings(lab, account)
+                        .ifPresent(settings -> owners.put(account, settings)));
+        ClusterConnectionSettings all = LabAccess.connectionSettingsFor(lab, lab.backbone());
+        return new ClusterConnectionSettings(all.system(), owners, all.origin());
     }
 
     /** Returns why the stream could not be created; empty on success. */

@@ -3,6 +3,7 @@ package io.stretchc.application.lab;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Binaries;
 import io.stretchc.driver.ServerRuntime;
@@ -11,9 +12,11 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.driver.LabDriver;
 import io.stretchc.lab.process.LabHome;
+import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.nats.Credentials;
 import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,12 +53,35 @@ public final class LabAccess implements LocalCluster {
                 .filter(server -> server.role() == Role.SERVER || running.contains(server))
                 .map(LocalServer::url)
                 .toList();
+        var anonymous = new ConnectionSettings(urls, (String) null, null);
         var accounts = new TreeMap<String, ConnectionSettings>();
         for (String account : cluster.accounts()) {
-            accounts.put(account, new ConnectionSettings(urls, cluster.userIn(account), lab.password()));
+            accounts.put(account, anonymous.with(credentialsOf(lab, cluster, account)));
         }
-        var system = new ConnectionSettings(urls, cluster.userIn(cluster.systemAccount()), lab.password());
+        ConnectionSettings system = anonymous.with(credentialsOf(lab, cluster, cluster.systemAccount()));
         return new ClusterConnectionSettings(system, accounts, "the lab " + Messages.quote(lab.name()));
+    }
+
+    /**
+     * Returns the connection settings of the applications in an account of the backbone. Unlike other commands, they
+     * have credentials for every tenant.
+     *
+     * @param account its name or, in a lab with tenants, its public key
+     * @return empty if the lab has no such account
+     */
+    public static Optional<ConnectionSettings> findApplicationSettings(LabState lab, String account) {
+        ClusterConnectionSettings settings = connectionSettingsFor(lab, lab.backbone());
+        LabOperator operator = lab.backbone().operator();
+        return operator == null
+                ? Optional.ofNullable(settings.accounts().get(account))
+                : operator.findAccount(account).map(found -> settings.system().with(found.credentials()));
+    }
+
+    private static Credentials credentialsOf(LabState lab, LabState.Cluster cluster, String account) {
+        LabOperator operator = cluster.operator();
+        return operator == null
+                ? Credentials.of(cluster.userIn(account), lab.password())
+                : operator.findAccount(account).orElseThrow().credentials();
     }
 
     @Override
@@ -81,12 +107,21 @@ public final class LabAccess implements LocalCluster {
     @Override
     public ClusterConnectionSettings credentials(Collection<String> plannedAccounts) {
         LabState.Cluster backbone = lab.backbone();
+        if (backbone.operator() != null) {
+            return connectionSettingsFor(lab, backbone);
+        }
         var accounts = new TreeSet<>(backbone.accounts());
         accounts.addAll(plannedAccounts);
         return connectionSettingsFor(
                 lab,
                 new LabState.Cluster(
-                        backbone.name(), backbone.userPrefix(), backbone.systemAccount(), List.copyOf(accounts)));
+                        backbone.name(), backbone.userPrefix(), backbone.systemAccount(), List.copyOf(accounts), null));
+    }
+
+    @Override
+    public ResolvedTopology translateAccounts(ResolvedTopology topology) {
+        LabOperator operator = lab.backbone().operator();
+        return operator == null ? topology : operator.translate(topology);
     }
 
     @Override

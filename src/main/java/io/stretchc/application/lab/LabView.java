@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.Processes;
+import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerName;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,14 @@ public final class LabView {
             text.append("Network between sites: " + distance.text() + "\nRun clients with: "
                     + String.join(" ", lab.clientCommandPrefix()) + " COMMAND\n");
         }
+        LabOperator operator = lab.backbone().operator();
+        if (operator != null) {
+            String tenants = Messages.format(
+                    "Tenants with credentials for stretchc: %s. Without: %s.",
+                    tenantNames(operator, LabOperator.Account::managed),
+                    tenantNames(operator, tenant -> !tenant.managed()));
+            text.append(screen.wrapLines(tenants + "\n"));
+        }
         TextTable table = screen.newTable().addRow("SERVER", "ROLE", "SITE", "VERSION", "STATE", "PID", "ADDRESS");
         for (LocalServer server : listedServers(lab.servers(), running.keySet())) {
             ProcessHandle process = running.get(server);
@@ -80,6 +90,13 @@ public final class LabView {
         text.append(table.render("  "));
         describePartitions(lab, running.keySet()).forEach(line -> text.append("Partitioned: " + line + "\n"));
         return text.toString();
+    }
+
+    private static List<String> tenantNames(LabOperator operator, Predicate<LabOperator.Account> filter) {
+        return operator.tenants().stream()
+                .filter(filter)
+                .map(LabOperator.Account::name)
+                .toList();
     }
 
     /**

@@ -128,6 +128,7 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
                 .map(Path::toString)
                 .map(file -> TopologyLoader.read(
                         console, file, topology.topology().backbone().version()))
+                .map(topology::translateAccounts)
                 .orElse(null);
     }
 }

@@ -80,7 +80,13 @@ public record LiveTopology(
             }
             loaded = loadFor(oldest.get(), file, console);
         }
-        return new LiveTopology(loaded.topology, declaredInFile, loaded.hash, loaded.diagnostics, lab);
+        ResolvedTopology topology = lab.isPresent() ? lab.get().translateAccounts(loaded.topology) : loaded.topology;
+        return new LiveTopology(topology, declaredInFile, loaded.hash, loaded.diagnostics, lab);
+    }
+
+    /** Returns another revision of this topology with the accounts as the servers of its lab know them. */
+    public ResolvedTopology translateAccounts(ResolvedTopology revision) {
+        return localCluster.map(lab -> lab.translateAccounts(revision)).orElse(revision);
     }
 
     /** Returns this topology with the server names under which rebuilt sites run now. */

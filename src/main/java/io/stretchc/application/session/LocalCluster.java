@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.Binaries;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServer;
@@ -28,11 +29,17 @@ public interface LocalCluster {
     Optional<Path> findAppliedTopology();
 
     /**
-     * Returns the credentials for the system account and all other accounts of the backbone.
+     * Returns the credentials for the system account and the topology's other accounts, but not for a lab's own tenants.
      *
      * @param plannedAccounts further accounts, which a pending topology change will create
      */
     ClusterConnectionSettings credentials(Collection<String> plannedAccounts);
+
+    /**
+     * Returns a topology with the accounts as the servers know them. In a lab with tenants, those are public keys, even
+     * if the topology has names.
+     */
+    ResolvedTopology translateAccounts(ResolvedTopology topology);
 
     /** Returns the text of a configuration file as the servers see it, with the password variable substituted. */
     String substitutePassword(String configuration);

@@ -187,6 +187,24 @@ public record ClusterModel(
         return withServers(servers.stream().filter(s -> !selected.contains(s)).toList(), standbys);
     }
 
+    ClusterModel withAccess(Access otherAccess) {
+        return new ClusterModel(
+                name,
+                domain,
+                version,
+                uniqueTag,
+                directory,
+                servers,
+                standbys,
+                routes,
+                otherAccess,
+                leafAccount,
+                gateway,
+                tls,
+                remotes,
+                path);
+    }
+
     ClusterModel withServers(List<ServerModel> otherServers, List<ServerModel> otherStandbys) {
         return new ClusterModel(
                 name,

@@ -1,6 +1,7 @@
 package io.stretchc.compiler.resolve;
 
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
 import io.stretchc.language.topology.Site;
@@ -23,6 +24,11 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
     /** Returns a copy with these streams instead of the declared ones. */
     public ResolvedTopology withStreams(Collection<StreamSpec> streams) {
         return new ResolvedTopology(source.withStreams(streams), backbone, leafClusters, doubts);
+    }
+
+    /** Returns a copy in which the backbone has other accounts. */
+    public ResolvedTopology withAccess(Access access) {
+        return new ResolvedTopology(source.withAccess(access), backbone.withAccess(access), leafClusters, doubts);
     }
 
     /** Returns a copy with additional standby servers. One whose name and role already exist is skipped. */

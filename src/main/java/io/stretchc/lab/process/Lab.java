@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A locked lab, whose servers can be started, stopped and partitioned. Only commands that change a lab need the lock;
@@ -87,8 +88,12 @@ public final class Lab implements Closeable {
     private static Opened reopen(
             LabHome home, LabSpec spec, Map<String, String> environment, Closeable lock, LabState existing)
             throws LocalServerException {
-        LabSpec.Compiled compiled =
-                spec.compile(home.directory(spec.name()), existing.password(), existing.leafKey(), existing.network());
+        LabSpec.Compiled compiled = spec.compile(
+                home.directory(spec.name()),
+                existing.password(),
+                existing.leafKey(),
+                existing.backbone().operator(),
+                existing.network());
         checkSameContent(existing, compiled.state(), spec);
         var lab = new Lab(home, environment, lock, compiled.state().withPartitions(existing.partitions()));
         lab.saveState(lab.state);
@@ -112,12 +117,17 @@ public final class Lab implements Closeable {
                 network = claimFreeNetwork(home, directory);
             }
             LabSpec.UserKey leafKey = spec.secrets().leafKey();
-            LabSpec.Compiled compiled =
-                    spec.compile(directory, spec.secrets().password(), leafKey.publicKey(), network);
+            LabSpec.Compiled compiled = spec.compile(
+                    directory,
+                    spec.secrets().password(),
+                    leafKey.publicKey(),
+                    spec.secrets().operator(),
+                    network);
             var lab = new Lab(home, environment, lock, compiled.state());
             lab.saveState(lab.state);
             lab.writeConfigurations(compiled.files());
             lab.writeLeafKeys(leafKey);
+            lab.writeCredentials();
             lab.createNetwork(lab.state.servers());
             return new Opened(lab, compiled.notes(), /* created= */ true);
         } catch (LocalServerException | RuntimeException e) {
@@ -208,7 +218,10 @@ public final class Lab implements Closeable {
 
     private static void checkSameContent(LabState existing, LabState wanted, LabSpec spec) throws LocalServerException {
         String difference;
-        if (!existing.digest().equals(wanted.digest())) {
+        if (!accountNames(existing.backbone().operator())
+                .equals(accountNames(spec.secrets().operator()))) {
+            difference = "different tenants";
+        } else if (!existing.digest().equals(wanted.digest())) {
             difference = "different server configurations";
         } else if (!existing.servers().equals(wanted.servers())) {
             difference = "different server versions";
@@ -224,6 +237,10 @@ public final class Lab implements Closeable {
 
                     It was created from %s. To start a second lab, pass `--name`. To replace it, first run
                     `stretchc lab down --lab %s`.""", existing.name(), difference, existing.topology(), existing.name()));
+    }
+
+    private static List<String> accountNames(@Nullable LabOperator operator) {
+        return operator == null ? List.of() : operator.accountNames();
     }
 
     /** Locks an existing lab in order to change it. */
@@ -266,15 +283,29 @@ public final class Lab implements Closeable {
                 .distinct()
                 .toList();
         for (Path cluster : clusters) {
-            Path file = cluster.resolve(LabTopology.LEAF_KEY_FILE);
-            try {
-                if (!Files.exists(file)) {
-                    Files.createFile(file, OwnerOnly.file());
-                }
-                Files.writeString(file, "nkey: \"" + key.seed() + "\"\n", StandardOpenOption.TRUNCATE_EXISTING);
-            } catch (IOException e) {
-                throw LocalServerException.unreachable("cannot write " + file);
+            writeSecret(cluster.resolve(LabTopology.LEAF_KEY_FILE), "nkey: \"" + key.seed() + "\"\n");
+        }
+    }
+
+    /** Writes a creds file for each account of a lab with tenants. */
+    private void writeCredentials() throws LocalServerException {
+        LabOperator operator = state.backbone().operator();
+        if (operator != null) {
+            for (LabOperator.Account account : operator.accounts()) {
+                writeSecret(home.credsFile(state.name(), account), account.credsText());
             }
+        }
+    }
+
+    private static void writeSecret(Path file, String text) throws LocalServerException {
+        try {
+            Files.createDirectories(file.getParent(), OwnerOnly.directory());
+            if (!Files.exists(file)) {
+                Files.createFile(file, OwnerOnly.file());
+            }
+            Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
+        } catch (IOException e) {
+            throw LocalServerException.unreachable("cannot write " + file);
         }
     }
 

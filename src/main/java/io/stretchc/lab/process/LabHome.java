@@ -42,6 +42,11 @@ public record LabHome(Path labs) {
         return directory(name).resolve("topology.yaml");
     }
 
+    /** Returns the creds file for an account of a lab with tenants. */
+    public Path credsFile(LabName name, LabOperator.Account account) {
+        return directory(name).resolve(account.credsFile());
+    }
+
     public Optional<LabState> find(LabName name) throws LocalServerException {
         return stateFile(name).read();
     }

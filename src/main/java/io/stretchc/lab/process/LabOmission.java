@@ -9,8 +9,15 @@ enum LabOmission {
     /** Gateways with TLS or to other machines. */
     REMOTE_GATEWAYS("Gateways are disabled in the lab: it supports only gateways to local addresses without TLS."),
     /** The operator and its resolver. */
-    OPERATOR(
-            "The NATS operator and its resolver are disabled in the lab: accounts with streams use passwords instead."),
+    OPERATOR("The NATS operator and its resolver are disabled in the lab: accounts with streams use passwords instead."
+            + " For operator mode, pass `--tenants`."),
+    /** The operator of a leaf cluster. */
+    LEAF_OPERATOR("The NATS operator of leaf clusters is disabled in the lab: their accounts use passwords instead."),
+    /** The users and settings of accounts, in a lab with tenants. */
+    ACCOUNT_SETTINGS("The lab has its own NATS operator. Accounts keep the JetStream limits in the topology, but not"
+            + " their users, exports, imports or mappings."),
+    /** All gateways of a lab with tenants. */
+    GATEWAYS_WITH_TENANTS("Gateways are disabled in the lab: they do not work with `--tenants`."),
     /** The extra setting {@code authorization}. */
     AUTHORIZATION("`authorization` is ignored in the lab, which generates its own credentials."),
     /** The extra setting {@code mqtt}. */

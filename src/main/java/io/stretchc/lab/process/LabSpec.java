@@ -10,6 +10,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,8 +53,19 @@ public record LabSpec(
      *
      * @param password letters, then letters and digits, so that nats-server reads it as text
      * @param leafKey for leaf nodes
+     * @param operator null unless the lab has tenants
      */
-    public record Secrets(String password, UserKey leafKey) {
+    public record Secrets(
+            String password, UserKey leafKey, @Nullable LabOperator operator) {
+        /** Creates the secrets of a lab without tenants. */
+        public Secrets(String password, UserKey leafKey) {
+            this(password, leafKey, null);
+        }
+
+        public Secrets withOperator(LabOperator issued) {
+            return new Secrets(password, leafKey, issued);
+        }
+
         /** Hides the password. */
         @Override
         public String toString() {
@@ -78,12 +90,13 @@ public record LabSpec(
     record Compiled(LabState state, List<ConfigFile> files, List<String> notes) {}
 
     /** Computes a new lab in a directory, or recomputes an existing one from its secrets and its network. */
-    Compiled compile(Path directory, String password, String leafKey, @Nullable String network)
+    Compiled compile(
+            Path directory, String password, String leafKey, @Nullable LabOperator operator, @Nullable String network)
             throws LocalServerException {
-        var notes = new ArrayList<>(LabTopology.findOmissions(topology, networking(network)).stream()
+        var notes = new ArrayList<>(LabTopology.findOmissions(topology, networking(network), operator).stream()
                 .map(LabOmission::note)
                 .toList());
-        return compile(directory, password, leafKey, network, chooseLayout(network, notes), notes);
+        return compile(directory, password, leafKey, operator, network, chooseLayout(network, notes), notes);
     }
 
     /**
@@ -92,19 +105,41 @@ public record LabSpec(
      */
     Compiled compileChange(Path directory, LabState existing) throws LocalServerException {
         Layout layout = Layout.afterChange(existing, topology.clusters());
+        LabOperator operator = existing.backbone().operator();
+        if (operator != null) {
+            checkAccountsIssued(operator);
+        }
         return compile(
-                directory, existing.password(), existing.leafKey(), existing.network(), layout, new ArrayList<>());
+                directory,
+                existing.password(),
+                existing.leafKey(),
+                operator,
+                existing.network(),
+                layout,
+                new ArrayList<>());
+    }
+
+    private void checkAccountsIssued(LabOperator operator) throws LocalServerException {
+        for (String account : topology.backbone().access().clientAccountNames()) {
+            if (operator.findAccount(account).isEmpty()) {
+                throw LocalServerException.refused(Messages.format("""
+                        cannot add account `%s`: a lab with tenants issues its accounts only when it is created
+
+                        Remove the lab with `stretchc lab down --lab %s`, and create it again.""", account, name));
+            }
+        }
     }
 
     private Compiled compile(
             Path directory,
             String password,
             String leafKey,
+            @Nullable LabOperator operator,
             @Nullable String network,
             Layout layout,
             List<String> notes)
             throws LocalServerException {
-        ResolvedTopology labTopology = LabTopology.of(topology, layout, directory.resolve("stores"), leafKey);
+        ResolvedTopology labTopology = LabTopology.of(topology, layout, directory, leafKey, operator);
         List<ConfigFile> files = compiler.apply(labTopology);
         var servers = new ArrayList<LocalServer>();
         var clusters = new ArrayList<LabState.Cluster>();
@@ -114,7 +149,8 @@ public record LabSpec(
                     cluster.name(),
                     LabTopology.userPrefix(access),
                     cluster.access().systemAccountName().orElseThrow(),
-                    cluster.access().clientAccountNames()));
+                    cluster.access().clientAccountNames(),
+                    clusters.isEmpty() ? operator : null));
             for (ServerModel server : cluster.all().toList()) {
                 servers.add(toLocalServer(cluster, server, directory, networking(network)));
             }

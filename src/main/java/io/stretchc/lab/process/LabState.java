@@ -38,13 +38,15 @@ public record LabState(
      *
      * @param userPrefix the prefix of the lab's user names
      * @param systemAccount the system account
-     * @param accounts the other accounts
+     * @param accounts the other accounts for which commands get credentials
+     * @param operator null unless the cluster runs in operator mode
      */
     public record Cluster(
             @JsonProperty("name") String name,
             @JsonProperty("user") String userPrefix,
             @JsonProperty("system") String systemAccount,
-            @JsonProperty("accounts") List<String> accounts) {
+            @JsonProperty("accounts") List<String> accounts,
+            @JsonProperty("operator") @Nullable LabOperator operator) {
         /** Returns the lab's user in an account. */
         public String userIn(String account) {
             return LabTopology.userIn(userPrefix, account);

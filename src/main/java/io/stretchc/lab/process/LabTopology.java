@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,12 +41,17 @@ import org.jspecify.annotations.Nullable;
  *       no file except the lab's state.
  *   <li>TLS is omitted, except for routes whose certificates are on this machine and valid for the lab's addresses.
  *   <li>Gateways are omitted, unless they lead to this machine without TLS, as to the cluster of another lab.
- *   <li>The operator and its resolver, log files and process id files are omitted.
+ *   <li>The topology's operator and its resolver, log files and process id files are omitted.
+ *   <li>With tenants, the backbone has the lab's {@link LabOperator} instead of its accounts and users, and no gateways.
  *   <li>MQTT, route authorization, auth callouts and leaf connections to external clusters are omitted.
  *   <li>Leaf nodes that authenticate with an nkey or a creds file use an nkey of the lab.
  * </ul>
  */
-record LabTopology(Layout layout, Path stores, String leafKey) {
+record LabTopology(
+        Layout layout,
+        Path directory,
+        String leafKey,
+        @Nullable LabOperator operator) {
     /** The environment variable with the password of the lab's users. */
     static final String PASSWORD_VARIABLE = "STRETCHC_LAB_PASSWORD";
 
@@ -71,28 +77,38 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
     /**
      * Returns the topology of a lab.
      *
-     * @param stores directory for the stores of all servers
+     * @param directory the lab's directory
      * @param leafKey public nkey of leaf nodes
+     * @param operator null unless the lab has tenants
      */
-    static ResolvedTopology of(ResolvedTopology topology, Layout layout, Path stores, String leafKey) {
-        return new LabTopology(layout, stores, leafKey).adaptTopology(topology);
+    static ResolvedTopology of(
+            ResolvedTopology topology, Layout layout, Path directory, String leafKey, @Nullable LabOperator operator) {
+        return new LabTopology(layout, directory, leafKey, operator).adaptTopology(topology);
     }
 
     /** Returns what the lab of a topology omits. */
-    static List<LabOmission> findOmissions(ResolvedTopology topology, Networking networking) {
+    static List<LabOmission> findOmissions(
+            ResolvedTopology topology, Networking networking, @Nullable LabOperator operator) {
         boolean useNamespaces = networking == Networking.NAMESPACES;
         var omissions = new ArrayList<LabOmission>();
         List<ClusterModel> clusters = topology.clusters();
         if (clusters.stream().anyMatch(LabTopology::losesTls)) {
             omissions.add(LabOmission.TLS);
         }
-        if (useNamespaces && clusters.stream().anyMatch(c -> c.gateway() != null)) {
+        if (operator != null && topology.backbone().gateway() != null) {
+            omissions.add(LabOmission.GATEWAYS_WITH_TENANTS);
+        } else if (useNamespaces && clusters.stream().anyMatch(c -> c.gateway() != null)) {
             omissions.add(LabOmission.GATEWAYS_IN_NAMESPACES);
         } else if (clusters.stream().anyMatch(c -> c.gateway() != null && localGateway(c) == null)) {
             omissions.add(LabOmission.REMOTE_GATEWAYS);
         }
-        if (clusters.stream().anyMatch(c -> c.access().operator() != null)) {
+        if (operator != null) {
+            omissions.add(LabOmission.ACCOUNT_SETTINGS);
+        } else if (topology.backbone().access().operator() != null) {
             omissions.add(LabOmission.OPERATOR);
+        }
+        if (topology.leafClusters().stream().anyMatch(leaf -> leaf.access().operator() != null)) {
+            omissions.add(LabOmission.LEAF_OPERATOR);
         }
         List<ServerModel> servers = clusters.stream().flatMap(ClusterModel::all).toList();
         UNSUPPORTED_SETTINGS.forEach((name, omission) -> {
@@ -182,10 +198,15 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
 
     private ClusterModel adaptCluster(
             ClusterModel cluster, ResolvedTopology topology, Map<HostPort, HostPort> addresses) {
-        List<ServerModel> servers =
-                cluster.servers().stream().map(s -> adaptServer(cluster, s)).toList();
-        List<ServerModel> standbys =
-                cluster.standbys().stream().map(s -> adaptServer(cluster, s)).toList();
+        LabOperator ownOperator = cluster.equals(topology.backbone()) ? operator : null;
+        List<ServerModel> servers = cluster.servers().stream()
+                .map(s -> adaptServer(cluster, s, ownOperator))
+                .toList();
+        List<ServerModel> standbys = cluster.standbys().stream()
+                .map(s -> adaptServer(cluster, s, ownOperator))
+                .toList();
+        boolean keepsGateway =
+                operator == null && servers.stream().allMatch(s -> s.host().equals(Layout.LOOPBACK));
         boolean allRoutesMapped = cluster.routes().stream().allMatch(addresses::containsKey);
         List<HostPort> routes = allRoutesMapped
                 ? cluster.routes().stream()
@@ -193,7 +214,8 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                         .toList()
                 : servers.stream().map(ServerModel::routeAddress).toList();
         List<ClusterModel.LeafRemote> remotes = cluster.remotes().stream()
-                .map(remote -> adaptRemote(remote, addresses))
+                .map(remote ->
+                        adaptRemote(remote, addresses, topology.backbone().leafAccount()))
                 .toList();
         return new ClusterModel(
                 cluster.name(),
@@ -204,9 +226,9 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 servers,
                 standbys,
                 routes,
-                adaptAccess(cluster, topology),
-                cluster.leafAccount(),
-                servers.stream().allMatch(s -> s.host().equals(Layout.LOOPBACK)) ? localGateway(cluster) : null,
+                ownOperator == null ? adaptAccess(cluster, topology) : ownOperator.access(),
+                ownOperator == null ? cluster.leafAccount() : null,
+                keepsGateway ? localGateway(cluster) : null,
                 LabTls.retained(cluster.tls(), servers, ServerModel::host),
                 remotes,
                 cluster.path());
@@ -237,12 +259,18 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         return remote.nkeyFile() != null || remote.credsFile() != null;
     }
 
-    private ServerModel adaptServer(ClusterModel cluster, ServerModel server) {
+    private ServerModel adaptServer(ClusterModel cluster, ServerModel server, @Nullable LabOperator ownOperator) {
         Layout.Endpoint endpoint = layout.endpointOf(cluster, server);
-        Path defaultStore = stores.resolve(cluster.directory())
-                .resolve(server.role().directory())
-                .resolve(server.name().text());
-        Path store = Objects.requireNonNullElse(endpoint.store(), defaultStore);
+        Path subdirectory = Path.of(
+                cluster.directory(), server.role().directory(), server.name().text());
+        Path store = Objects.requireNonNullElse(
+                endpoint.store(), directory.resolve("stores").resolve(subdirectory));
+        Setting.Block settings = retainedSettings(server.extra());
+        if (ownOperator != null) {
+            // A replacement keeps its store when it becomes an ordinary server, and a reload cannot move the resolver.
+            settings = LabOperator.resolverIn(store.resolveSibling(store.getFileName() + ".accounts"))
+                    .mergeOver(settings);
+        }
         return new ServerModel(
                 server.name(),
                 server.role(),
@@ -258,7 +286,7 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
                 server.votes(),
                 server.syncInterval(),
                 server.tags(),
-                retainedSettings(server.extra()),
+                settings,
                 server.path(),
                 server.hasSchemaErrors());
     }
@@ -336,11 +364,18 @@ record LabTopology(Layout layout, Path stores, String leafKey) {
         return new UserSpec(user.user(), password, user.nkey(), user.permissions(), user.context(), user.extra());
     }
 
-    private static ClusterModel.LeafRemote adaptRemote(
-            ClusterModel.LeafRemote remote, Map<HostPort, HostPort> addresses) {
+    private ClusterModel.LeafRemote adaptRemote(
+            ClusterModel.LeafRemote remote, Map<HostPort, HostPort> addresses, @Nullable AccountName leafAccount) {
         List<HostPort> labAddresses = remote.addresses().stream()
                 .map(address -> addresses.getOrDefault(address, address))
                 .toList();
+        if (operator != null) {
+            LabOperator.Account account = Optional.ofNullable(leafAccount)
+                    .flatMap(name -> operator.findAccount(name.text()))
+                    .orElse(operator.tenants().get(0));
+            String credsFile = directory.resolve(account.credsFile()).toString();
+            return new ClusterModel.LeafRemote(remote.account(), labAddresses, null, credsFile, /* tls= */ false);
+        }
         String keyFile = authenticatesWithKey(remote) ? LEAF_KEY_FILE : null;
         return new ClusterModel.LeafRemote(remote.account(), labAddresses, keyFile, null, /* tls= */ false);
     }

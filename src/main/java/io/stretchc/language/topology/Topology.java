@@ -63,6 +63,22 @@ public record Topology(
         return withSitesAndStreams(newSites, streams);
     }
 
+    public Topology withAccess(Access otherAccess) {
+        return new Topology(
+                cluster,
+                defaults,
+                sites,
+                placements,
+                otherAccess,
+                leafAccount,
+                streams,
+                leafClusters,
+                gateway,
+                tls,
+                lifecycle,
+                accepted);
+    }
+
     public Topology withStreams(Collection<StreamSpec> newStreams) {
         return withSitesAndStreams(sites, List.copyOf(newStreams));
     }

@@ -35,7 +35,8 @@ class LabTopologyTest {
     }
 
     private static ResolvedTopology lab(ResolvedTopology topology) throws LocalServerException {
-        return LabTopology.of(topology, Layout.withPortsFrom(20_000, topology.clusters()), STORES, "UKEY");
+        return LabTopology.of(
+                topology, Layout.withPortsFrom(20_000, topology.clusters()), STORES.getParent(), "UKEY", null);
     }
 
     @ParameterizedTest
@@ -77,9 +78,9 @@ class LabTopologyTest {
                 t -> List.of(),
                 new LabSpec.Secrets("p", new LabSpec.UserKey("s", "k")));
 
-        LabState state = plan.compile(Path.of("/lab"), "p", "k", null).state();
+        LabState state = plan.compile(Path.of("/lab"), "p", "k", null, null).state();
         ResolvedTopology changed =
-                LabTopology.of(after, Layout.afterChange(state, after.clusters()), Path.of("/lab/stores"), "k");
+                LabTopology.of(after, Layout.afterChange(state, after.clusters()), Path.of("/lab"), "k", null);
 
         LocalServer replaced = named(state, "us_1");
         LocalServer replacement = named(state, "us_1.1");
@@ -108,10 +109,12 @@ class LabTopologyTest {
 
         assertThat(lab(here).backbone().gateway()).isEqualTo(here.backbone().gateway());
         assertThat(lab(elsewhere).backbone().gateway()).isNull();
-        assertThat(LabTopology.findOmissions(here, Networking.LOOPBACK))
+        assertThat(LabTopology.findOmissions(here, Networking.LOOPBACK, null))
                 .doesNotContain(LabOmission.GATEWAYS_IN_NAMESPACES, LabOmission.REMOTE_GATEWAYS);
-        assertThat(LabTopology.findOmissions(here, Networking.NAMESPACES)).contains(LabOmission.GATEWAYS_IN_NAMESPACES);
-        assertThat(LabTopology.findOmissions(elsewhere, Networking.LOOPBACK)).contains(LabOmission.REMOTE_GATEWAYS);
+        assertThat(LabTopology.findOmissions(here, Networking.NAMESPACES, null))
+                .contains(LabOmission.GATEWAYS_IN_NAMESPACES);
+        assertThat(LabTopology.findOmissions(elsewhere, Networking.LOOPBACK, null))
+                .contains(LabOmission.REMOTE_GATEWAYS);
     }
 
     @Test
@@ -119,7 +122,8 @@ class LabTopologyTest {
         ResolvedTopology topology = Topologies.resolve(
                 Topologies.STRETCH.replace("defaults:\n", "defaults:\n  extra: { mqtt: { port: 1883 } }\n"));
 
-        assertThat(LabTopology.findOmissions(topology, Networking.LOOPBACK)).contains(LabOmission.MQTT);
+        assertThat(LabTopology.findOmissions(topology, Networking.LOOPBACK, null))
+                .contains(LabOmission.MQTT);
         assertThat(new ConfigCompiler(Topologies.templates())
                         .compile(lab(topology)).stream().map(ConfigFile::text))
                 .noneMatch(t -> t.contains("mqtt"));

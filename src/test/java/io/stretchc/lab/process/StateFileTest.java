@@ -49,7 +49,7 @@ class StateFileTest {
                 List.of("A_VARIABLE"),
                 "10.213.0.",
                 new WanProfile(java.time.Duration.ofMillis(40), java.time.Duration.ofMillis(5), 0.5),
-                List.of(new LabState.Cluster("STRETCH", "stretchc-lab", "SYS", List.of("APP"))),
+                List.of(new LabState.Cluster("STRETCH", "stretchc-lab", "SYS", List.of("APP"), null)),
                 List.of(server),
                 List.of(List.of("us_1", "emea_1")));
     }
