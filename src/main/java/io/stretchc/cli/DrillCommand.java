@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stretchc drill topologies/stretch.yaml --scenario recover",
             "  stretchc drill topologies/stretch.yaml --scenario bridge --server-version 2.15.1",
+            "  stretchc drill topologies/stretch.yaml --scenario tenants --tenants 10 --streams 500",
             "  stretchc drill git:HEAD:topologies/stretch.yaml --to topologies/stretch.yaml",
             "  stretchc drill matrix topologies/stretch.yaml"
         },

@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.application.drill.DrillRequest;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.drill.random.TenantWorkload;
 import io.stretchc.drill.render.DrillText;
 import io.stretchc.drill.render.DrillView;
 import io.stretchc.drill.report.DrillReport;
@@ -32,13 +33,19 @@ final class DrillLabOptions {
     }
 
     DrillRequest toRequest(
-            CommandSpec root, @Nullable String newTopologyFile, @Nullable String lostSite, boolean killApply, int rate)
+            CommandSpec root,
+            @Nullable String newTopologyFile,
+            @Nullable String lostSite,
+            boolean killApply,
+            int rate,
+            TenantWorkload.Settings workload)
             throws LocalServerException {
         return new DrillRequest(
                 newTopologyFile,
                 lostSite,
                 killApply,
                 rate,
+                workload,
                 network.firstPort,
                 network.usesNamespaces,
                 network.distance(),
@@ -48,6 +55,6 @@ final class DrillLabOptions {
 
     /** Returns the request for random drills, which choose their own losses and faults. */
     DrillRequest toRandomRequest(CommandSpec root) throws LocalServerException {
-        return toRequest(root, null, null, /* killApply= */ false, 1);
+        return toRequest(root, null, null, /* killApply= */ false, 1, DrillTenantOptions.DEFAULTS);
     }
 }

@@ -38,10 +38,13 @@ final class DrillOptions {
     String newTopologyFile;
 
     @Mixin
+    private final DrillTenantOptions tenantOptions = new DrillTenantOptions();
+
+    @Mixin
     final DrillLabOptions labOptions = new DrillLabOptions();
 
     DrillRequest toRequest(CommandSpec root) throws LocalServerException {
-        return labOptions.toRequest(root, newTopologyFile, lostSite, killApply, rate);
+        return labOptions.toRequest(root, newTopologyFile, lostSite, killApply, rate, tenantOptions.toSettings());
     }
 
     /**
@@ -56,6 +59,9 @@ final class DrillOptions {
         }
         if (scenarios.contains(DrillScenario.converge) != (newTopologyFile != null)) {
             throw new UsageException("--scenario converge and --to must be used together");
+        }
+        if (tenantOptions.isUsed() && !scenarios.contains(DrillScenario.tenants)) {
+            throw new UsageException("--tenants, --streams, --consumers and --seed need --scenario tenants");
         }
         if (scenarios.contains(DrillScenario.readdress) && labOptions.network.firstPort != null) {
             throw new UsageException(

@@ -41,7 +41,18 @@ enum OptionSection {
             "backup", Set.of("--parallel", "--chunk", "--window"),
             "ok-to-stop", Set.of("--max", "--singles-may-pause", "--mixed-versions", "--snapshot"),
             "lab", Set.of("--writers", "--deadline", "--drain", "--patience", "--delay", "--jitter", "--loss"),
-            "drill", Set.of("--kill-apply", "--rate", "--ports", "--netns", "--delay", "--jitter", "--loss"));
+            "drill",
+                    Set.of(
+                            "--kill-apply",
+                            "--rate",
+                            "--tenants",
+                            "--streams",
+                            "--consumers",
+                            "--ports",
+                            "--netns",
+                            "--delay",
+                            "--jitter",
+                            "--loss"));
 
     private final String heading;
 

@@ -20,6 +20,15 @@ class DrillCommandTest {
         assertThat(run.err()).contains("missing.yaml");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"recover --streams 5", "tenants --tenants 0", "tenants --streams 0", "tenants --consumers -1"})
+    void tenantOptionsNeedTheirScenarioAndAValidSize(String options) {
+        Invocation run = Invocation.of(("drill topologies/stretch.yaml --scenario " + options).split(" ", -1));
+
+        assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.USAGE.number());
+    }
+
     @Test
     void anUnknownSiteIsRejectedWithTheKnownOnes() {
         Invocation run = Invocation.of("drill", "topologies/stretch.yaml", "--scenario", "recover", "--lost", "mars");

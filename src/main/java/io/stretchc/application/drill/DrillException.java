@@ -4,24 +4,39 @@ import io.stretchc.language.diag.StretchcException;
 
 /** A drill cannot continue. The first line of the message is a sentence for the report; other lines are details. */
 final class DrillException extends StretchcException {
-    private final boolean guaranteeViolated;
+    private enum Cause {
+        FAILURE,
+        VIOLATION,
+        REFUSED_PLAN
+    }
+
+    private final Cause drillCause;
 
     /** Creates the exception for a command that failed or a wait that timed out. */
     DrillException(String message) {
-        this(message, /* guaranteeViolated= */ false);
+        this(message, Cause.FAILURE);
     }
 
-    private DrillException(String message, boolean guaranteeViolated) {
+    private DrillException(String message, Cause drillCause) {
         super(Kind.STOPPED, message);
-        this.guaranteeViolated = guaranteeViolated;
+        this.drillCause = drillCause;
     }
 
     /** Creates the exception for a violated invariant or guarantee, which is what drills exist to find. */
     static DrillException violation(String message) {
-        return new DrillException(message, /* guaranteeViolated= */ true);
+        return new DrillException(message, Cause.VIOLATION);
+    }
+
+    /** Creates the exception for a plan that stretchc keeps refusing to create. */
+    static DrillException refusedPlan(String message) {
+        return new DrillException(message, Cause.REFUSED_PLAN);
+    }
+
+    boolean isRefusedPlan() {
+        return drillCause == Cause.REFUSED_PLAN;
     }
 
     boolean isViolation() {
-        return guaranteeViolated;
+        return drillCause == Cause.VIOLATION;
     }
 }

@@ -4,6 +4,8 @@ package io.stretchc.application.drill;
 enum DrillPhase {
     START_LAB("Starting a lab with nats-server %s"),
     START_LOAD("Publishing %s messages per second"),
+    POPULATE("Creating %s as the tenants"),
+    PROBE("Writing to every stream"),
     MOVE_LEADERS("Moving leaders to %s"),
     BACK_UP("Backing up streams"),
     KILL("Killing %s"),

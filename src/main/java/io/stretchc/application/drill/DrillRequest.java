@@ -1,5 +1,6 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.drill.random.TenantWorkload;
 import io.stretchc.lab.process.WanProfile;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param lostSite the site to disrupt; null for the preferred site of leaders
  * @param killApply whether {@code apply} is killed in the middle and at the end of every step
  * @param rate messages per second, of all writers together
+ * @param workload the tenants and their streams, for the scenario {@code tenants}
  * @param firstPort the first port of the lab's servers; null for the ports of the topology
  * @param useNamespaces whether every server gets a network namespace
  * @param distance the simulated network between the sites; null for none
@@ -21,6 +23,7 @@ public record DrillRequest(
         @Nullable String lostSite,
         boolean killApply,
         int rate,
+        TenantWorkload.Settings workload,
         @Nullable Integer firstPort,
         boolean useNamespaces,
         @Nullable WanProfile distance,
@@ -32,6 +35,7 @@ public record DrillRequest(
                 otherLostSite,
                 killApply,
                 otherRate,
+                workload,
                 firstPort,
                 useNamespaces,
                 distance,

@@ -11,6 +11,7 @@ import io.stretchc.drill.report.DrillReport.Outcome;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
+import io.stretchc.drill.report.TenantReport;
 import io.stretchc.lab.ledger.ClientView;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.language.topology.ServerName;
@@ -38,8 +39,10 @@ final class DrillResults {
     private final List<Event> events = new ArrayList<>();
     private final List<DataLoss> losses = new ArrayList<>();
     private final List<AppliedPlan> appliedPlans = new ArrayList<>();
+    private final List<Plan> approvedPlans = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private @Nullable AuditOutput audit;
+    private @Nullable TenantReport tenants;
     private String technique = "";
     private int readingMinutes;
     private int planCount;
@@ -169,6 +172,21 @@ final class DrillResults {
         }
     }
 
+    void recordApprovedPlan(Plan plan) {
+        approvedPlans.add(plan);
+    }
+
+    /** Returns the plans that were passed to {@code apply} since the last call, including those that became stale. */
+    List<Plan> takeApprovedPlans() {
+        List<Plan> plans = List.copyOf(approvedPlans);
+        approvedPlans.clear();
+        return plans;
+    }
+
+    void recordTenants(TenantReport report) {
+        tenants = report;
+    }
+
     void recordAudit(AuditOutput output) {
         audit = output;
     }
@@ -220,7 +238,7 @@ final class DrillResults {
                 subtitle,
                 load.map(view -> view.started().toString()).orElse(""),
                 session.options().killApply(),
-                session.options().rate(),
+                tenants == null ? session.options().rate() : 0,
                 readingMinutes,
                 outcome(),
                 failures,
@@ -229,7 +247,8 @@ final class DrillResults {
                 milestones,
                 appliedPlans,
                 session.shell().stages(),
-                streams);
+                streams,
+                tenants);
     }
 
     private List<Milestone> milestonesSince(Instant loadStart) {

@@ -24,6 +24,8 @@ public enum DrillScenario {
     lost_stream(SiteLossScript.permanentWithBackup()),
     /** The site is permanently lost, with replicas of a stream that has five. */
     five_replicas(SiteLossScript.permanentWithFiveReplicas()),
+    /** Both sites are lost in turn, with streams of tenants for which stretchc has no credentials. */
+    tenants(new TenantsScript()),
     /** A server was stopped and deleted from the topology, but is still a peer. */
     scaled_down(new SimpleScript(
             "removal of a stale peer after scaling down %s", TopologyChange.GROW, SimpleScript::scaledDown)),

@@ -25,6 +25,16 @@ interface DrillScript {
         }
     }
 
+    /** Returns further options for {@code lab up}. */
+    default List<String> labOptions(DrillRequest request) {
+        return List.of();
+    }
+
+    /** Returns false if the script has its own clients and checks. Only {@link #run} is then called in the lab. */
+    default boolean usesLoad() {
+        return true;
+    }
+
     /** Creates the streams that the script needs, and returns the names of those that the load publishes to. */
     default List<String> createStreams(DrillStreams streams) throws DrillException {
         return streams.createDefaults();

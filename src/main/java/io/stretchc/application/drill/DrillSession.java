@@ -72,10 +72,19 @@ record DrillSession(
     private static final String REPLICAS_CURRENT_INVARIANT = "IV203";
     private static final String PREFERRED_LEADERS_INVARIANT = "IV208";
 
-    /** Starts the lab and the load, runs the script, stops the load, verifies the cluster and audits the ledger. */
+    /** Starts the lab, and runs the script in it. */
     void run(DrillScript script) throws DrillException {
         script.prepare(this);
-        startLab();
+        startLab(script.labOptions(options));
+        if (script.usesLoad()) {
+            runUnderLoad(script);
+        } else {
+            script.run(this);
+        }
+    }
+
+    /** Starts the load, runs the script, stops the load, verifies the cluster and audits the ledger. */
+    private void runUnderLoad(DrillScript script) throws DrillException {
         Process load = startLoad(script.createStreams(streams()), script.loadStreamKinds());
         script.run(this);
         progress().begin(DrillPhase.VERIFY);
@@ -96,6 +105,12 @@ record DrillSession(
         }
         script.verifyAfterLoad(this);
         audit();
+    }
+
+    /** Returns the same drill with another site to disrupt. */
+    DrillSession withTarget(DrillTarget other) {
+        return new DrillSession(
+                console, options, topologyFile, topology, other, outputDirectory, labName, shell, results);
     }
 
     ServerVersion version() {
@@ -210,7 +225,7 @@ record DrillSession(
         return Stream.of(first, second, List.of(last)).flatMap(List::stream).toList();
     }
 
-    private void startLab() throws DrillException {
+    private void startLab(List<String> labOptions) throws DrillException {
         progress().begin(DrillPhase.START_LAB, version());
         var arguments = new ArrayList<>(List.of("lab", "up", topologyPath(), "--name", labName));
         arguments.addAll(List.of("--server-version", version().toString()));
@@ -223,6 +238,7 @@ record DrillSession(
         if (options.distance() != null) {
             arguments.addAll(options.distance().toOptions());
         }
+        arguments.addAll(labOptions);
         shell.runOrFail("start lab", arguments);
     }
 
@@ -329,6 +345,7 @@ record DrillSession(
             var apply = new DrillApply(
                     this, planFile, options.killApply() ? DrillApply.killAtEveryStep() : DrillApply.NEVER_KILL);
             results.recordFirstPlan(apply.plan());
+            results.recordApprovedPlan(apply.plan());
             if (apply.plan().scenario().recovers()) {
                 results.recordLossReport(apply.plan());
             }
@@ -377,8 +394,11 @@ record DrillSession(
                 results.recordExpectedRefusal();
                 return false;
             }
-            if (!refused || System.nanoTime() > deadline) {
+            if (!refused) {
                 throw result.toFailure();
+            }
+            if (System.nanoTime() > deadline) {
+                throw result.toRefusedPlan();
             }
             DrillShell.pause(PLAN_RETRY_INTERVAL);
         }

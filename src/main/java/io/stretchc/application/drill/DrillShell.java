@@ -77,6 +77,11 @@ final class DrillShell {
             return new DrillException(describeExit());
         }
 
+        /** Reports this result as a plan that stretchc refused to create. */
+        DrillException toRefusedPlan() {
+            return DrillException.refusedPlan(describeExit());
+        }
+
         /** Reports this result as a violated guarantee. */
         DrillException toViolation() {
             return DrillException.violation(describeExit());
@@ -238,7 +243,7 @@ final class DrillShell {
         throw new DrillException("`" + name + "` did not exit within " + timeout.toMinutes() + " minutes.");
     }
 
-    private static DrillException interrupted() {
+    static DrillException interrupted() {
         Thread.currentThread().interrupt();
         return new DrillException("The drill was interrupted.");
     }

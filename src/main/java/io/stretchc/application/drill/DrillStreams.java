@@ -7,10 +7,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.drill.codec.StreamDraft;
 import io.stretchc.drill.random.RandomDrillStream;
-import io.stretchc.language.topology.ServerName;
+import io.stretchc.drill.random.SiteTags;
 import io.stretchc.language.topology.StreamSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,13 +53,8 @@ record DrillStreams(DrillSession session) {
 
     /** Finds a tag that all servers of the target site have, and no other server has. */
     private String findExclusiveSiteTag() throws DrillException {
-        List<ServerModel> voters = session.topology().backbone().voters();
-        List<ServerName> siteServers = session.target().servers();
-        return voters.stream()
-                .flatMap(voter -> voter.tags().stream())
-                .sorted()
-                .filter(tag -> voters.stream().allMatch(v -> v.tags().contains(tag) == siteServers.contains(v.name())))
-                .findFirst()
+        return SiteTags.findExclusive(
+                        session.topology().backbone(), session.target().servers())
                 .orElseThrow(() -> new DrillException(
                         "Cannot place a stream only in " + session.target().label()
                                 + ": this drill needs a tag that all of its servers have, and no other server has."));

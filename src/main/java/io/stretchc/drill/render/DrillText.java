@@ -35,6 +35,9 @@ public final class DrillText {
     }
 
     private static String objectives(DrillReport report, Screen screen) {
+        if (report.tenants() != null) {
+            return TenantTables.text(report.tenants(), screen);
+        }
         TextTable table = screen.newTable();
         Rto rto = report.rto();
         if (rto != null) {
@@ -47,6 +50,9 @@ public final class DrillText {
         TextTable table = screen.newTable();
         table.addRow("Scenario:", report.scenario());
         table.addRow("Cluster:", Messages.escapeControls(report.cluster()) + " (nats-server " + report.version() + ")");
+        if (report.tenants() != null) {
+            table.addRow("Workload:", TenantTables.summarize(report.tenants()).workload());
+        }
         if (!report.technique().isEmpty()) {
             table.addRow("Quorum technique:", report.technique());
         }
@@ -109,7 +115,7 @@ public final class DrillText {
                     report.scenario(),
                     report.outcome().title(),
                     rto == null ? NOT_APPLICABLE : formatRto(rto),
-                    formatRpo(report),
+                    report.tenants() == null ? formatRpo(report) : NOT_APPLICABLE,
                     rpo == null ? NOT_APPLICABLE : Messages.formatNumber(rpo.lost()),
                     rto == null || !report.outcome().isSuccess()
                             ? NOT_APPLICABLE

@@ -9,6 +9,7 @@ import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.drill.report.Stage;
+import io.stretchc.drill.report.TenantReport;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.journal.Entry;
@@ -41,7 +42,8 @@ public final class DrillView {
             @JsonProperty("marks") List<MilestoneJson> milestones,
             @JsonProperty("applied") List<AppliedPlanJson> appliedPlans,
             @JsonProperty("stages") List<StageJson> stages,
-            @JsonProperty("streams") List<StreamJson> streams) {}
+            @JsonProperty("streams") List<StreamJson> streams,
+            @JsonProperty("tenants") Optional<TenantReport> tenants) {}
 
     private record RtoJson(
             @JsonProperty("total") double total,
@@ -115,7 +117,8 @@ public final class DrillView {
                 report.milestones().stream().map(DrillView::toJson).toList(),
                 report.appliedPlans().stream().map(DrillView::toJson).toList(),
                 report.stages().stream().map(DrillView::toJson).toList(),
-                report.streams().stream().map(DrillView::toJson).toList());
+                report.streams().stream().map(DrillView::toJson).toList(),
+                Optional.ofNullable(report.tenants()));
     }
 
     private static RtoJson toJson(Rto rto) {

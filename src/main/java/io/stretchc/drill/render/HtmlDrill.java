@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders a drill as one HTML page: how long clients waited and for what, what was lost, and the commands to repeat it.
@@ -28,6 +29,7 @@ public final class HtmlDrill {
      *
      * @param badge the CSS class of the outcome
      * @param recovery one element if servers were lost, and otherwise none
+     * @param tenants one element if the drill has tenants, and otherwise none
      * @param streams the chart of each stream, the longest outage first
      */
     private record Page(
@@ -46,6 +48,7 @@ public final class HtmlDrill {
             @JsonProperty("rpo") String rpo,
             @JsonProperty("rpo_explanation") String rpoExplanation,
             @JsonProperty("recovery") List<DrillCharts.RecoveryChart> recovery,
+            @JsonProperty("tenants") List<TenantTables.Summary> tenants,
             @JsonProperty("milestones") List<MilestoneRow> milestones,
             @JsonProperty("streams") List<DrillCharts.StreamChart> streams,
             @JsonProperty("plans") List<PlanRow> plans,
@@ -106,6 +109,7 @@ public final class HtmlDrill {
                 DrillText.formatRpo(report),
                 DrillText.explainRpo(report),
                 rto == null ? List.of() : List.of(DrillCharts.recoveryChart(rto)),
+                Stream.ofNullable(report.tenants()).map(TenantTables::summarize).toList(),
                 milestoneRows(report.milestones()),
                 streams,
                 report.appliedPlans().stream().map(HtmlDrill::planRow).toList(),

@@ -2,6 +2,7 @@ package io.stretchc.drill.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.JsonOutput;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Drills;
 import io.stretchc.golden.GoldenFile;
@@ -78,6 +79,16 @@ class HtmlDrillTest {
         assertThat(DrillText.table(List.of(report), Screen.FILE)).contains("2.10.27", "14.1 s", "0.9 s");
         assertThat(DrillView.json(report))
                 .contains("\"outcome\" : \"passed\"", "\"lost_though_held\" : 0", "\"total\" : 14.1");
+    }
+
+    @Test
+    void tenantsTakeThePlaceOfRtoAndRpo() {
+        DrillReport report = Drills.reportWithTenants(HOSTILE);
+        String page = HtmlDrill.render(report, HtmlPlanTest.template("drill"));
+
+        golden("drill-tenants.txt").assertMatches(DrillText.of(report, Screen.FILE) + "\n" + visibleText(page));
+        assertThat(page).doesNotContain("<script", "RPO");
+        JsonOutput.check(DrillView.json(report), "drill", "--format", "json");
     }
 
     @Test

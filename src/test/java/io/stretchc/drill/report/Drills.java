@@ -12,6 +12,7 @@ import io.stretchc.recovery.journal.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds ledgers, audits and reports of fictitious drills. */
@@ -147,6 +148,44 @@ public final class Drills {
                                 outcome.isSuccess(),
                                 at(0.5),
                                 List.of(text))),
-                streams);
+                streams,
+                null);
+    }
+
+    /** Returns the report of a drill with tenants, one of whose streams has the given name. */
+    public static DrillReport reportWithTenants(String stream) {
+        List<TenantReport.Unavailable> lost =
+                List.of(new TenantReport.Unavailable(UnavailabilityCause.NO_REPLICA, List.of(stream)));
+        List<TenantReport.Step> steps = List.of(
+                new TenantReport.Step(TenantReport.Event.CREATED, "", 30, List.of()),
+                new TenantReport.Step(TenantReport.Event.LOST, "us", 29, lost),
+                new TenantReport.Step(
+                        TenantReport.Event.RESTORED,
+                        "us",
+                        29,
+                        lost,
+                        Optional.of(new TenantReport.Losses(1200, 5, 2, 3)),
+                        Optional.of(new TenantReport.Losses(25, 1, 0, 0)),
+                        Optional.of(new TenantReport.Spread(20, 19))));
+        return new DrillReport(
+                "tenants",
+                "STRETCH",
+                "",
+                "2.10.27",
+                "arbiter",
+                "permanent loss of site us",
+                "",
+                /* killApply= */ false,
+                0,
+                3,
+                DrillReport.Outcome.GUARANTEE_VIOLATED,
+                List.of("What went wrong."),
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new TenantReport(3, 1, 30, 30, 1, steps));
     }
 }

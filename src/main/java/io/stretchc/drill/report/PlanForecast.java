@@ -1,0 +1,54 @@
+package io.stretchc.drill.report;
+
+import io.stretchc.drill.random.TenantConsumer;
+import io.stretchc.drill.random.TenantStream;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a plan says that tenants will lose.
+ *
+ * @param unavailable the streams that the plan leaves to their owners, and that accept no writes until they act
+ */
+public record PlanForecast(List<LossEntry> losses, List<ConsumerLoss> consumers, List<StreamId> unavailable) {
+    /** Combines a plan with those that were created to continue it. The last one says what stays unavailable. */
+    public static PlanForecast of(List<Plan> plans) {
+        return new PlanForecast(
+                plans.stream().flatMap(plan -> plan.losses().stream()).toList(),
+                plans.stream().flatMap(plan -> plan.consumers().stream()).toList(),
+                List.of());
+    }
+
+    /** Returns whether the loss report covers a message: the stream is at risk, and its best replica ended earlier. */
+    public boolean namesMessage(TenantStream stream, long sequence) {
+        return lossesOf(stream).anyMatch(loss -> !loss.impact().keepsAllMessages() && sequence > loss.lastSequence());
+    }
+
+    /** Returns whether the loss report says that a consumer loses its position, by itself or with its stream. */
+    public boolean namesPosition(TenantConsumer consumer) {
+        return namesAsLost(consumer.stream())
+                || consumers.stream()
+                        .filter(loss -> loss.outcome() == ConsumerLoss.Outcome.LOST
+                                || loss.outcome() == ConsumerLoss.Outcome.GOES_BACK)
+                        .filter(loss -> new StreamId(loss.account(), loss.stream())
+                                .equals(consumer.stream().id()))
+                        .anyMatch(loss -> loss.consumers().contains(consumer.name()));
+    }
+
+    /** Returns whether the plan says that no replica of a stream survives. It may come back empty, or not at all. */
+    public boolean namesAsLost(TenantStream stream) {
+        return lossesOf(stream).anyMatch(loss -> loss.impact().hasNoSurvivor());
+    }
+
+    public boolean namesAsUnavailable(TenantStream stream) {
+        return unavailable.contains(stream.id());
+    }
+
+    private Stream<LossEntry> lossesOf(TenantStream stream) {
+        return losses.stream().filter(loss -> loss.id().equals(stream.id()));
+    }
+}
