@@ -36,7 +36,7 @@ class LabTopologyTest {
 
     private static ResolvedTopology lab(ResolvedTopology topology) throws LocalServerException {
         return LabTopology.of(
-                topology, Layout.withPortsFrom(20_000, topology.clusters()), STORES.getParent(), "UKEY", null);
+                topology, Layout.withPortsFrom(20_000, topology.clusters()), Path.of("/lab"), "UKEY", null);
     }
 
     @ParameterizedTest
