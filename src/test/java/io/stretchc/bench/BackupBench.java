@@ -14,13 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Compares the time and memory of backing up and restoring 100,000 messages with those of the nats CLI, in one run
@@ -41,7 +39,7 @@ public final class BackupBench {
             try {
                 run(version, work);
             } finally {
-                deleteRecursively(work);
+                Directories.deleteRecursively(work);
             }
         }
     }
@@ -84,7 +82,7 @@ public final class BackupBench {
                             "--out",
                             ours.toString()),
                     3,
-                    () -> deleteRecursively(ours));
+                    () -> Directories.deleteRecursively(ours));
             Measured they = Measured.of(
                     List.of(
                             cli,
@@ -102,7 +100,7 @@ public final class BackupBench {
                             "--consumers",
                             "--no-progress"),
                     3,
-                    () -> deleteRecursively(theirs));
+                    () -> Directories.deleteRecursively(theirs));
             printLine(
                     "nats-server %s, %d messages: ours %.2f s and %d MB, the CLI %.2f s, %.1f times",
                     version,
@@ -209,16 +207,5 @@ public final class BackupBench {
                 .reconnectWait(Duration.ofMillis(100))
                 .build();
         return Nats.connectReconnectOnConnect(options);
-    }
-
-    private static void deleteRecursively(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }

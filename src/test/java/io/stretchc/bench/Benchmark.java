@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -29,7 +28,7 @@ public final class Benchmark {
         try {
             new Benchmark(work).run();
         } finally {
-            deleteRecursively(work);
+            Directories.deleteRecursively(work);
         }
     }
 
@@ -46,7 +45,7 @@ public final class Benchmark {
                 "validate stretch.yaml", Measured.of(List.of("./stretchc", "validate", stretch), 7, () -> {}), base, 0);
         Path out = work.resolve("out");
         List<String> compile = List.of("./stretchc", "compile", stretch, "--out", out.toString());
-        printRow("compile stretch.yaml", Measured.of(compile, 11, () -> deleteRecursively(out)), base, 0);
+        printRow("compile stretch.yaml", Measured.of(compile, 11, () -> Directories.deleteRecursively(out)), base, 0);
         for (int servers : SERVERS) {
             measureCompilation(servers, base, out);
         }
@@ -152,7 +151,7 @@ public final class Benchmark {
     private void measureCompilation(int servers, Measured base, Path out) throws IOException, InterruptedException {
         Path topology = Files.writeString(work.resolve("big.yaml"), LargeTopology.of(servers));
         List<String> compile = List.of("./stretchc", "compile", topology.toString(), "--out", out.toString());
-        Measured measured = Measured.of(compile, 3, () -> deleteRecursively(out));
+        Measured measured = Measured.of(compile, 3, () -> Directories.deleteRecursively(out));
         long bytes = bytes(out);
         printRow(String.format(Locale.ROOT, "compile %,d servers in 10 sites", servers), measured, base, bytes);
         List<String> imported =
@@ -185,17 +184,6 @@ public final class Benchmark {
                 sum += Files.size(file);
             }
             return sum;
-        }
-    }
-
-    private static void deleteRecursively(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 

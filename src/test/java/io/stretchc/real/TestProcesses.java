@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * Finds the processes that a test has started indirectly, by an argument that is a path in the test's own directory.
  */
-final class TestProcesses {
+public final class TestProcesses {
     private TestProcesses() {}
 
     static List<ProcessHandle> findUnder(Path directory) {
@@ -18,7 +18,7 @@ final class TestProcesses {
                 .toList();
     }
 
-    static void killAllUnder(Path directory) {
+    public static void killAllUnder(Path directory) {
         findUnder(directory).forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -1,0 +1,287 @@
+package io.stretchc.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.nats.client.Connection;
+import io.nats.client.ErrorListener;
+import io.nats.client.Message;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.real.Binaries;
+import io.stretchc.real.TestProcesses;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fresh cluster of two sites with three servers each, started from compiled files. Every stream has five messages,
+ * two replicas in site us and one in site emea. All leaders are in site us, which is the site to be lost.
+ */
+final class FailoverCluster implements AutoCloseable {
+    private static final String VERSION = "2.10.27";
+    private static final String PASSWORD = "benchmark";
+    private static final int MESSAGES = 5;
+    private static final int SETUP_THREADS = 32;
+    private static final int ROUTE_PORT_OFFSET = 10;
+    private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+    private static final List<String> SURVIVORS = List.of("emea_1", "emea_2", "emea_3");
+    private static final List<String> LOST = List.of("us_1", "us_2", "us_3");
+    private static final int SERVERS_WITH_ARBITER = 7;
+
+    private static final String TOPOLOGY = """
+            format: 1
+            cluster: { name: BENCH, server_version: %s, unique_tag: "unique:" }
+            defaults: { listen: 127.0.0.1, host: 127.0.0.1, store_dir: "./{server}" }
+            lifecycle: { kind: process }
+            sites:
+              - name: emea
+                dc: 2
+                servers:
+                  - { name: emea_1, tags: ["ha:1"], ports: %s }
+                  - { name: emea_2, tags: ["ha:2"], ports: %s }
+                  - { name: emea_3, tags: ["ha:2"], ports: %s }
+                arbiters:
+                  - { name: emea_4, dc: nope, ports: %s }
+              - name: us
+                dc: 1
+                preferred_leader: true
+                servers:
+                  - { name: us_1, tags: ["ha:1"], ports: %s }
+                  - { name: us_2, tags: ["ha:1"], ports: %s }
+                  - { name: us_3, tags: ["ha:2"], ports: %s }
+            placements:
+              - { name: ha1, tags: ["ha:1"], preferred_site: us, fallbacks: [us, emea] }
+              - { name: emea, tags: ["dc:2"], preferred_site: emea }
+              - { name: us, tags: ["dc:1"], preferred_site: us }
+            accounts:
+              - name: SYS
+                system: true
+                users: [{ user: sys, password: { env: BENCH_PASSWORD }, context: { name: bench-sys } }]
+              - name: APP
+                users: [{ user: app, password: { env: BENCH_PASSWORD }, context: { name: bench } }]
+            """;
+
+    private final Path directory;
+    private final Path launcher;
+    private final int firstPort;
+    private final List<String> streams;
+    private final List<Process> survivors = new ArrayList<>();
+    private final List<Process> lostSite = new ArrayList<>();
+    private final List<Connection> connections = new ArrayList<>();
+
+    FailoverCluster(Path directory, Path launcher, int firstPort, int streamCount) {
+        this.directory = directory;
+        this.launcher = launcher;
+        this.firstPort = firstPort;
+        this.streams = IntStream.range(0, streamCount).mapToObj(i -> "s" + i).toList();
+    }
+
+    /** Returns the names of the streams. Each is also the stream's subject. */
+    List<String> streams() {
+        return streams;
+    }
+
+    /**
+     * Starts the servers, and returns whether they formed a meta group. On 2.10.27, a server that starts together with
+     * the others sometimes never joins it.
+     */
+    boolean start() throws IOException, InterruptedException {
+        compile();
+        for (String server : SURVIVORS) {
+            survivors.add(startServer(server));
+        }
+        for (String server : LOST) {
+            lostSite.add(startServer(server));
+        }
+        Connection system = connect("sys");
+        try {
+            soon("the meta leader is in site us").atMost(FORMATION_TIMEOUT).until(() -> moveMetaLeader(system));
+            return true;
+        } catch (ConditionTimeoutException e) {
+            return false;
+        }
+    }
+
+    /** Creates the streams, and waits until all replicas are current. */
+    void createStreams() throws InterruptedException, ExecutionException {
+        Connection application = connect("app");
+        ExecutorService threads = Executors.newFixedThreadPool(SETUP_THREADS);
+        try {
+            List<Callable<String>> tasks = streams.stream()
+                    .<Callable<String>>map(stream -> () -> prepareStream(application, stream))
+                    .toList();
+            for (Future<String> task : threads.invokeAll(tasks)) {
+                task.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        Connection system = connect("sys");
+        soon("the meta leader is still in site us").until(() -> moveMetaLeader(system));
+    }
+
+    /** Kills the servers of site us. */
+    void loseSite() throws InterruptedException {
+        lostSite.forEach(Process::destroyForcibly);
+        for (Process server : lostSite) {
+            server.waitFor();
+        }
+    }
+
+    /** Connects to a surviving server. The connection is closed with the cluster. */
+    Connection connect(String user) {
+        Options options = Options.builder()
+                .server(survivorUrl())
+                .userInfo(user, PASSWORD)
+                .errorListener(new ErrorListener() {})
+                .build();
+        Connection connection = soon("a server accepts connections")
+                .ignoreException(IOException.class)
+                .until(() -> Nats.connect(options), opened -> opened.getStatus() == Connection.Status.CONNECTED);
+        connections.add(connection);
+        return connection;
+    }
+
+    /**
+     * Starts a command in the cluster's directory, with its output in {@code NAME.log}. It finds {@code nats-server} on
+     * its path, and has the variables {@code STRETCHC}, {@code SURVIVOR} (a URL), {@code STREAMS} and {@code
+     * BENCH_PASSWORD}.
+     */
+    Process run(String name, String... command) throws IOException {
+        var builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve(name + ".log").toFile());
+        Map<String, String> environment = builder.environment();
+        environment.keySet().removeIf(variable -> variable.startsWith("NATS_"));
+        environment.put("PATH", Binaries.of(VERSION).getParent() + File.pathSeparator + environment.get("PATH"));
+        environment.put("STRETCHC_STATE", directory.resolve("state").toString());
+        environment.put("STRETCHC", launcher.toString());
+        environment.put("SURVIVOR", survivorUrl());
+        environment.put("STREAMS", String.join(" ", streams));
+        environment.put("BENCH_PASSWORD", PASSWORD);
+        Process process = builder.start();
+        process.getOutputStream().close();
+        return process;
+    }
+
+    private String survivorUrl() {
+        return "nats://127.0.0.1:" + firstPort;
+    }
+
+    private void compile() throws IOException, InterruptedException {
+        var values = new ArrayList<String>(List.of(VERSION));
+        for (int port = firstPort; port < firstPort + SERVERS_WITH_ARBITER; port++) {
+            values.add("{ client: " + port + ", cluster: " + (port + ROUTE_PORT_OFFSET) + " }");
+        }
+        Files.writeString(directory.resolve("topology.yaml"), TOPOLOGY.formatted(values.toArray()));
+        if (run("compile", launcher.toString(), "compile", "topology.yaml").waitFor() != 0) {
+            throw new IOException("The topology does not compile. See " + directory.resolve("compile.log"));
+        }
+    }
+
+    private Process startServer(String name) throws IOException {
+        Path configuration = directory.resolve("out/BENCH/servers/" + name + ".conf");
+        return run(name, Binaries.of(VERSION).toString(), "-c", configuration.toString());
+    }
+
+    /** Returns whether a server of site us leads a complete meta group. Asks any other leader to step down. */
+    private static boolean moveMetaLeader(Connection system) throws InterruptedException {
+        Message reply = system.request(
+                "$SYS.REQ.SERVER.PING.JSZ", "{\"leader_only\":true}".getBytes(UTF_8), Duration.ofMillis(200));
+        JsonNode meta = parse(reply).path("data").path("meta_cluster");
+        if (!isCurrent(meta, SURVIVORS.size() + LOST.size())) {
+            return false;
+        }
+        if (LOST.contains(meta.path("leader").asText())) {
+            return true;
+        }
+        request(system, "$JS.API.META.LEADER.STEPDOWN", "");
+        return false;
+    }
+
+    private static String prepareStream(Connection application, String stream) {
+        String configuration = """
+                {"name":"%s","num_replicas":3,"storage":"file","placement":{"tags":["ha:1"]}}""".formatted(stream);
+        soon(stream + " exists")
+                .until(() -> request(application, "$JS.API.STREAM.CREATE." + stream, configuration)
+                        .has("config"));
+        soon(stream + " has its messages")
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> request(application, stream, "before").path("seq").asInt() >= MESSAGES);
+        soon(stream + " has its leader in site us").until(() -> moveStreamLeader(application, stream));
+        return stream;
+    }
+
+    /** Returns whether a server of site us leads the fully replicated stream. Asks any other leader to step down. */
+    private static boolean moveStreamLeader(Connection application, String stream) throws InterruptedException {
+        JsonNode group =
+                request(application, "$JS.API.STREAM.INFO." + stream, "").path("cluster");
+        if (!isCurrent(group, 3)) {
+            return false;
+        }
+        if (LOST.contains(group.path("leader").asText())) {
+            return true;
+        }
+        request(application, "$JS.API.STREAM.LEADER.STEPDOWN." + stream, "");
+        return false;
+    }
+
+    private static boolean isCurrent(JsonNode group, int members) {
+        long currentFollowers = group.path("replicas").findValues("current").stream()
+                .filter(JsonNode::asBoolean)
+                .count();
+        return group.has("leader") && currentFollowers == members - 1;
+    }
+
+    private static JsonNode request(Connection connection, String subject, String body) throws InterruptedException {
+        return parse(connection.request(subject, body.getBytes(UTF_8), REQUEST_TIMEOUT));
+    }
+
+    private static JsonNode parse(@Nullable Message reply) {
+        return reply == null ? MissingNode.getInstance() : JsonText.parseOrMissing(new String(reply.getData(), UTF_8));
+    }
+
+    private static ConditionFactory soon(String description) {
+        return await(description)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(100))
+                .atMost(Duration.ofMinutes(1));
+    }
+
+    /** Kills all servers, including an arbiter that a script has started. */
+    @Override
+    public void close() {
+        try {
+            for (Connection connection : connections) {
+                connection.close();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            TestProcesses.killAllUnder(directory);
+            survivors.forEach(server -> server.onExit().join());
+            lostSite.forEach(server -> server.onExit().join());
+        }
+    }
+}
