@@ -140,14 +140,15 @@ final class ApplyCommand extends AbstractCommand {
     @Option(
             names = "--moves",
             paramLabel = "N",
-            description = "Maximum number of concurrent stream moves (default: 32).")
-    private int maxMoves = 32;
+            description = "Maximum number of concurrent stream moves (default: 32, or 512 for streams that do not"
+                    + " accept writes and together fit into --move-bytes).")
+    private @Nullable Integer maxMoves;
 
     @Option(
             names = "--move-bytes",
             paramLabel = "MB",
             description = "Maximum total size of concurrent stream moves, in MB (default: 64). A larger stream"
-                    + " moves alone. Streams without a leader do not count.")
+                    + " moves alone. Streams that do not accept writes may exceed it.")
     private long maxMoveMegabytes = 64L;
 
     @Mixin
@@ -174,7 +175,9 @@ final class ApplyCommand extends AbstractCommand {
         if (copiesMade && noCopies) {
             throw new UsageException("`--copies-made` and `--no-copy-stores` cannot be used together");
         }
-        OptionChecks.requireAtLeast("--moves", maxMoves, 1);
+        if (maxMoves != null) {
+            OptionChecks.requireAtLeast("--moves", maxMoves, 1);
+        }
         OptionChecks.requireAtLeast("--move-bytes", maxMoveMegabytes, 0);
         if (planFile.equals("-") && journalFile == null) {
             throw new UsageException("a plan from standard input requires `--journal`");

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param pauseAfter the step after which to pause
  * @param journal the journal file; by default beside the plan
  * @param out the directory of the compiled configurations
- * @param moves how many streams may move at the same time
+ * @param moves how many streams may move at the same time; null for the default limits
  * @param moveMegabytes how many megabytes of streams may move at the same time
  * @param isPlanShown whether this command has just created the plan and printed its summary
  */
@@ -50,7 +50,7 @@ public record ApplyOptions(
         @Nullable String pauseAfter,
         @Nullable String journal,
         String out,
-        int moves,
+        @Nullable Integer moves,
         long moveMegabytes,
         boolean isPlanShown,
         Connection connection) {

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
@@ -56,7 +57,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApplyRun {
     private static final Logger LOG = LoggerFactory.getLogger(ApplyRun.class);
-    private static final int CALL_THREADS = 32;
+    private static final int DEFAULT_MOVES = 32;
+    private static final int DEFAULT_RECOVERIES = 512;
     private static final long BYTES_PER_MEGABYTE = 1_000_000;
     /** If the approval took longer, lost servers may have come back meanwhile, and are probed again. */
     private static final Duration MAX_PROBE_AGE = Duration.ofSeconds(1);
@@ -321,7 +323,8 @@ public final class ApplyRun {
         Progress progress = journal.progress;
         journalRunStart(journal, consent);
         report.printStart(planId, progress, journal.name);
-        ExecutorService threads = Threads.pool("apply", CALL_THREADS);
+        // The update of a leaderless stream returns only after its election, so no call may have to wait for a thread.
+        ExecutorService threads = Threads.growingPool("apply");
         var onExit = new ShutdownHook(() -> handleInterrupt(journal), ExitCode.STOPPED.number());
         try {
             var setup = new Engine.Setup(
@@ -334,8 +337,9 @@ public final class ApplyRun {
                     console,
                     endCheck(topology),
                     consent,
-                    options.moves(),
-                    options.moveMegabytes() * BYTES_PER_MEGABYTE);
+                    Objects.requireNonNullElse(options.moves(), DEFAULT_MOVES),
+                    options.moveMegabytes() * BYTES_PER_MEGABYTE,
+                    Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERIES));
             String pauseAfter = options.pauseAfter();
             return reportEnd(
                     new Engine(setup, progress, threads).run(pauseAfter == null ? null : new StepId(pauseAfter)),

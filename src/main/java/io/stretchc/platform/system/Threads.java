@@ -25,6 +25,11 @@ public final class Threads {
         return Executors.newFixedThreadPool(size, work -> daemon(name, work));
     }
 
+    /** Creates a pool that has a thread for every task. The caller must limit the tasks, and shut the pool down. */
+    public static ExecutorService growingPool(String name) {
+        return Executors.newCachedThreadPool(work -> daemon(name, work));
+    }
+
     /**
      * Runs tasks concurrently, and returns their results in the order of the tasks. The first failure cancels the rest.
      *

@@ -3,7 +3,6 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -12,18 +11,11 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
-import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *       <ol>
  *         <li>Take a snapshot ({@link ClusterPoller}), and stop at any sign of split-brain ({@link SplitBrainGuard}).
  *         <li>Repeat finished steps whose effect has lapsed: a quorum rescue or a leader move.
- *         <li>Start waiting chains, within the limits on concurrent moves.
+ *         <li>Start waiting chains, the most urgent first, within the limits ({@link ChainQueue}).
  *         <li>Advance the current step of each running chain ({@link StepExecution}). The step finishes, starts a
  *             repair ({@link RepairRule}), makes its call, waits, or stops the run.
  *         <li>In a failover, announce once that writes are accepted again ({@link WriteAvailability}).
@@ -93,7 +85,9 @@ public final class Engine {
      * @param endCheck verifies the cluster at the end of the plan, and the configurations of servers
      * @param maxConcurrentMoves how many streams may move at the same time
      * @param maxMovingBytes the maximum total size of the streams that move at the same time; a larger stream moves alone.
-     *     Streams without a leader do not count, because clients cannot use them until they have moved
+     *     Streams that do not accept writes do not count, because clients cannot use them until they have moved
+     * @param maxConcurrentRecoveries replaces {@code maxConcurrentMoves} for streams that do not accept writes, as long
+     *     as all moving streams together stay within {@code maxMovingBytes}
      */
     public record Setup(
             Plan plan,
@@ -106,7 +100,36 @@ public final class Engine {
             EndCheck endCheck,
             Consent consent,
             int maxConcurrentMoves,
-            long maxMovingBytes) {
+            long maxMovingBytes,
+            int maxConcurrentRecoveries) {
+        /** Creates a setup with the same limit for all moves. */
+        public Setup(
+                Plan plan,
+                ResolvedTopology topology,
+                Cluster cluster,
+                Driver driver,
+                Recorder recorder,
+                Clock clock,
+                ProgressListener listener,
+                EndCheck endCheck,
+                Consent consent,
+                int maxConcurrentMoves,
+                long maxMovingBytes) {
+            this(
+                    plan,
+                    topology,
+                    cluster,
+                    driver,
+                    recorder,
+                    clock,
+                    listener,
+                    endCheck,
+                    consent,
+                    maxConcurrentMoves,
+                    maxMovingBytes,
+                    maxConcurrentMoves);
+        }
+
         /** @deprecated Use {@link #clock}. */
         @Deprecated
         public Clock pace() {
@@ -151,7 +174,7 @@ public final class Engine {
      * Creates an engine for one run.
      *
      * @param progress the progress of earlier runs; the engine adds the entries of this run to it
-     * @param threads the executor on which calls are made
+     * @param threads the executor on which calls are made; each running chain can occupy a thread for seconds
      */
     public Engine(Setup setup, Progress progress, Executor threads) {
         this.setup = setup;
@@ -218,9 +241,7 @@ public final class Engine {
 
     /** Polls until all chains of the group are done. The first round reuses the latest snapshot. */
     private void runGroup(ParallelGroup group) throws ApplyFailure, RecorderFault {
-        var waiting = new ArrayDeque<>(
-                group.chainsInStartOrder(streamSizes(poller.latest()), fullyReplicatedStreams(poller.latest())));
-
+        var waiting = new ChainQueue(setup, group, poller.latest());
         var overhead = new OverheadMeter<StepChain>();
         var sinceGroupStart = new ElapsedTimer(session.clock());
         var sinceWaitReport = new ElapsedTimer(session.clock());
@@ -262,7 +283,7 @@ public final class Engine {
     }
 
     /** Advances every chain once, and returns those that made progress. If none runs afterwards, none is waiting. */
-    private List<StepChain> advanceChains(Deque<List<Step>> waiting, ClusterSnapshot snapshot)
+    private List<StepChain> advanceChains(ChainQueue waiting, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
         List<StepChain> alreadyRunning = List.copyOf(running);
         var advanced = new ArrayList<>(startChains(waiting, snapshot));
@@ -276,46 +297,23 @@ public final class Engine {
         return advanced;
     }
 
-    /** Starts waiting chains within the limits of the setup, and returns them. One chain may always run. */
-    private List<StepChain> startChains(Deque<List<Step>> waiting, ClusterSnapshot snapshot)
+    /** Starts the waiting chains that fit into the limits, and returns them. */
+    private List<StepChain> startChains(ChainQueue waiting, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
         var started = new ArrayList<StepChain>();
-        Map<StreamId, Long> sizes = waiting.isEmpty() ? Map.of() : streamSizes(snapshot);
-        long movingBytes = running.stream().mapToLong(StepChain::streamBytes).sum();
-        while (!waiting.isEmpty()) {
-            long size = ParallelGroup.largestStreamBytes(waiting.getFirst(), sizes);
-            boolean exceedsLimits =
-                    running.size() >= setup.maxConcurrentMoves() || movingBytes + size > setup.maxMovingBytes();
-            if (exceedsLimits && !running.isEmpty()) {
-                break;
+        while (true) {
+            Optional<ChainQueue.Chain> next =
+                    waiting.takeNext(running.stream().map(StepChain::chain).toList(), snapshot);
+            if (next.isEmpty()) {
+                return started;
             }
-            var chain = new StepChain(session, waiting.removeFirst(), size);
+            var chain = new StepChain(session, next.get());
             chain.advance(snapshot, poller.previous());
             started.add(chain);
             if (!chain.isDone()) {
                 running.add(chain);
-                movingBytes += size;
             }
         }
-        return started;
-    }
-
-    /** Returns the bytes with which each stream counts against {@link Setup#maxMovingBytes}. */
-    private static Map<StreamId, Long> streamSizes(ClusterSnapshot snapshot) {
-        var sizes = new HashMap<StreamId, Long>();
-        for (StreamState stream : snapshot.streams()) {
-            sizes.put(StreamId.of(stream), stream.now().leader() == null ? 0 : stream.bytes());
-        }
-        return sizes;
-    }
-
-    private static Set<StreamId> fullyReplicatedStreams(ClusterSnapshot snapshot) {
-        return snapshot.streams().stream()
-                .map(stream -> new StreamFullyReplicated(
-                        StreamId.of(stream), stream.config().replicas(), 0))
-                .filter(condition -> condition.holds(snapshot))
-                .map(StreamFullyReplicated::stream)
-                .collect(Collectors.toSet());
     }
 
     /** Sleeping about as long as a snapshot takes halves the load on the cluster, and still notices results soon. */

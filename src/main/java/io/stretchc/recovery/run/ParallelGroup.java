@@ -5,13 +5,10 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -78,35 +75,5 @@ record ParallelGroup(List<List<Step>> chains) {
             groups.add(new ParallelGroup(new ArrayList<>(chains.values())));
             chains.clear();
         }
-    }
-
-    /**
-     * Returns the chains in the order in which they start. Degraded streams come first, smallest first, so that none
-     * waits behind a large transfer. Healthy streams follow, largest first: a stream that already spans the link
-     * between two sites would otherwise queue behind the messages of the large one.
-     *
-     * @param fullyReplicated the streams that have a leader and all their replicas
-     */
-    List<List<Step>> chainsInStartOrder(Map<StreamId, Long> sizes, Set<StreamId> fullyReplicated) {
-        return chains.stream()
-                .sorted(Comparator.comparing((List<Step> chain) -> isFullyReplicated(chain, fullyReplicated))
-                        .thenComparing(c -> isFullyReplicated(c, fullyReplicated)
-                                ? -largestStreamBytes(c, sizes)
-                                : largestStreamBytes(c, sizes)))
-                .toList();
-    }
-
-    private static boolean isFullyReplicated(List<Step> chain, Set<StreamId> fullyReplicated) {
-        return chain.stream().allMatch(s -> fullyReplicated.contains(s.action().stream()));
-    }
-
-    /** Returns the size of the chain's largest stream, since its streams move one at a time; 0 if it has no stream. */
-    static long largestStreamBytes(List<Step> chain, Map<StreamId, Long> sizes) {
-        return chain.stream()
-                .map(s -> s.action().stream())
-                .filter(Objects::nonNull)
-                .mapToLong(s -> sizes.getOrDefault(s, 0L))
-                .max()
-                .orElse(0);
     }
 }

@@ -5,21 +5,20 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Executes one chain of a {@link ParallelGroup}: its steps run one after the other. */
 final class StepChain {
     private final ApplySession session;
     private final Deque<Step> remaining;
-    private final long streamBytes;
+    private final ChainQueue.Chain chain;
     private StepExecution current;
 
-    /** Begins the first step; {@code streamBytes} counts against the limit for concurrent moves. */
-    StepChain(ApplySession session, List<Step> steps, long streamBytes) throws RecorderFault {
+    /** Begins the first step. */
+    StepChain(ApplySession session, ChainQueue.Chain chain) throws RecorderFault {
         this.session = session;
-        this.remaining = new ArrayDeque<>(steps);
-        this.streamBytes = streamBytes;
+        this.remaining = new ArrayDeque<>(chain.steps());
+        this.chain = chain;
         this.current = StepExecution.begin(session, remaining.removeFirst());
     }
 
@@ -27,8 +26,9 @@ final class StepChain {
         return current;
     }
 
-    long streamBytes() {
-        return streamBytes;
+    /** Returns the steps, and the state of their streams at the start. */
+    ChainQueue.Chain chain() {
+        return chain;
     }
 
     boolean isDone() {

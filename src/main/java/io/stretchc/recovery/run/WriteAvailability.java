@@ -117,7 +117,7 @@ final class WriteAvailability {
     }
 
     /** A leader that has lost its followers still claims to lead for some seconds. */
-    private static boolean hasLeaderAndQuorum(StreamState stream, QuorumImpact group) {
+    static boolean hasLeaderAndQuorum(StreamState stream, QuorumImpact group) {
         return stream.now().leader() != null && group.reachablePeers() >= group.quorum();
     }
 

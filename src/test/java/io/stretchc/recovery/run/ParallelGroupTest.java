@@ -9,9 +9,7 @@ import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ParallelGroupTest {
@@ -25,15 +23,6 @@ class ParallelGroupTest {
     void streamsThatSourceFromEachOtherInACycleShareAChain() {
         assertThat(chains(move("a"), move("b"), resume("a", "b"), resume("b", "a")))
                 .containsExactly(List.of("a", "b", "a", "b"));
-    }
-
-    @Test
-    void degradedStreamsStartSmallestFirstAndThenHealthyOnesLargestFirst() {
-        Map<StreamId, Long> sizes = Map.of(id("busy"), 1L, id("bulk"), 9L, id("hurt"), 3L, id("worse"), 2L);
-
-        assertThat(names(group(move("busy"), move("hurt"), move("bulk"), move("worse"))
-                        .chainsInStartOrder(sizes, Set.of(id("busy"), id("bulk")))))
-                .containsExactly(List.of("worse"), List.of("hurt"), List.of("bulk"), List.of("busy"));
     }
 
     private static StreamId id(String stream) {

@@ -26,6 +26,8 @@ final class SimulatedRun {
     private final SimulatedCluster cluster;
     Consent.Copies copies = Consent.Copies.MADE;
     int moves = 32;
+    int recoveries;
+    long movingBytes = Long.MAX_VALUE;
 
     /** Whether servers report digests that prove their configurations. */
     boolean confirmsConfigurations = true;
@@ -135,7 +137,8 @@ final class SimulatedRun {
                 endCheck(),
                 new Consent("id", "somebody", new TreeMap<>(), copies),
                 moves,
-                Long.MAX_VALUE);
+                movingBytes,
+                Math.max(moves, recoveries));
     }
 
     private EndCheck endCheck() {

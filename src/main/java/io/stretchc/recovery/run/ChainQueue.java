@@ -1,0 +1,118 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.safety.RestartSafety;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The chains of a {@link ParallelGroup} that have not started. It decides their order, and when the next one fits into
+ * the limits of the {@link Engine.Setup}.
+ *
+ * <p>Streams that do not accept writes come first, then degraded ones; both smallest first, so that none waits behind a
+ * large transfer. Healthy streams follow, largest first: a stream that already spans the link between two sites would
+ * otherwise queue behind the messages of the large one.
+ */
+final class ChainQueue {
+    /** The state of a stream, from the most urgent to the least. */
+    enum Health {
+        UNAVAILABLE,
+        DEGRADED,
+        HEALTHY
+    }
+
+    /**
+     * A chain with the state of its streams in one snapshot.
+     *
+     * @param health that of its most urgent stream
+     * @param bytes the size of its largest stream, since its streams move one at a time
+     */
+    record Chain(List<Step> steps, Health health, long bytes) {
+        static Chain assess(List<Step> steps, ClusterSnapshot snapshot) {
+            List<Optional<StreamState>> streams = steps.stream()
+                    .flatMap(step -> Stream.ofNullable(step.action().stream()))
+                    .distinct()
+                    .map(stream -> stream.in(snapshot))
+                    .toList();
+            Health health = streams.stream()
+                    .map(stream ->
+                            stream.map(state -> healthOf(state, snapshot)).orElse(Health.DEGRADED))
+                    .min(Comparator.naturalOrder())
+                    .orElse(Health.HEALTHY);
+            long bytes = streams.stream()
+                    .flatMap(Optional::stream)
+                    .mapToLong(StreamState::bytes)
+                    .max()
+                    .orElse(0);
+            return new Chain(steps, health, bytes);
+        }
+
+        /** Moving a stream that clients cannot use delays none of its writes. */
+        long availableBytes() {
+            return health == Health.UNAVAILABLE ? 0 : bytes;
+        }
+
+        /** A stream whose chain begins with a wait regains its quorum whether or not the chain has started. */
+        boolean restoresWrites() {
+            return health == Health.UNAVAILABLE && !steps.get(0).action().is(Trait.WAITS);
+        }
+    }
+
+    private static final Comparator<Chain> START_ORDER = Comparator.comparing(Chain::health)
+            .thenComparingLong(chain -> chain.health() == Health.HEALTHY ? -chain.bytes() : chain.bytes());
+
+    private final Engine.Setup setup;
+    private final Deque<List<Step>> waiting = new ArrayDeque<>();
+
+    ChainQueue(Engine.Setup setup, ParallelGroup group, ClusterSnapshot snapshot) {
+        this.setup = setup;
+        group.chains().stream()
+                .map(steps -> Chain.assess(steps, snapshot))
+                .sorted(START_ORDER)
+                .forEach(chain -> waiting.add(chain.steps()));
+    }
+
+    /** Removes and returns the next chain if it may start beside the running ones. One chain may always run. */
+    Optional<Chain> takeNext(List<Chain> running, ClusterSnapshot snapshot) {
+        if (waiting.isEmpty()) {
+            return Optional.empty();
+        }
+        Chain next = Chain.assess(waiting.getFirst(), snapshot);
+        if (!running.isEmpty() && !fitsMoveLimits(next, running) && !fitsRecoveryLimits(next, running)) {
+            return Optional.empty();
+        }
+        waiting.removeFirst();
+        return Optional.of(next);
+    }
+
+    private boolean fitsMoveLimits(Chain next, List<Chain> running) {
+        long bytes = running.stream().mapToLong(Chain::availableBytes).sum() + next.availableBytes();
+        return running.size() < setup.maxConcurrentMoves() && bytes <= setup.maxMovingBytes();
+    }
+
+    /** The move of a small stream consists mostly of elections, which need not wait for each other. */
+    private boolean fitsRecoveryLimits(Chain next, List<Chain> running) {
+        long bytes = running.stream().mapToLong(Chain::bytes).sum() + next.bytes();
+        return next.restoresWrites()
+                && running.size() < setup.maxConcurrentRecoveries()
+                && bytes <= setup.maxMovingBytes();
+    }
+
+    private static Health healthOf(StreamState stream, ClusterSnapshot snapshot) {
+        if (!WriteAvailability.hasLeaderAndQuorum(stream, new RestartSafety(snapshot, List.of()).impactOn(stream))) {
+            return Health.UNAVAILABLE;
+        }
+        var fullyReplicated =
+                new StreamFullyReplicated(StreamId.of(stream), stream.config().replicas(), 0);
+        return fullyReplicated.holds(snapshot, stream) ? Health.HEALTHY : Health.DEGRADED;
+    }
+}
