@@ -200,7 +200,7 @@ final class PlanCommand extends AbstractCommand {
                 .count();
         if (goals + overridingGoals > 1) {
             throw new UsageException("Use only one of --lost, --unavailable, --drain, --upgrade-to, --rebuild,"
-                    + " --rejoin, --remove-stale-peers, and --target or --restart.");
+                    + " --rejoin, --remove-stale-peers, --rebalance, and --target or --restart.");
         }
     }
 }

@@ -28,6 +28,10 @@ final class PlanOptions {
     @Nullable
     String snapshotFile;
 
+    @Option(names = "--since", paramLabel = "FILE", description = "A snapshot from before the loss. The plan then also names lost streams and consumers that no server lists.")
+    @Nullable
+    String earlierSnapshotFile;
+
     @Mixin
     final ConnectionOptions connectionOptions = new ConnectionOptions();
 
@@ -37,8 +41,7 @@ final class PlanOptions {
                 console,
                 new PlanRequest(
                         topologyFile,
-                        snapshotFile,
-                        outputFile,
+                        snapshotFile, earlierSnapshotFile, outputFile,
                         detailedExitCode,
                         /* isAppliedNext= */ false,
                         connectionOptions.connection()));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code stretchc plan} that request a recovery which it would not select by itself. */
+/** The options of {@code stretchc plan} that request a plan which it would not select by itself. */
 final class PlanOverrides {
     @Option(
             names = "--rebuild",
@@ -37,6 +37,9 @@ final class PlanOverrides {
             description = "Only remove stale peers, and servers that the topology does not declare.")
     private boolean removesStalePeers;
 
+    @Option(names = "--rebalance", description = "Spread replicas over sites and servers, and leaders over their preferred servers.")
+    private boolean rebalances;
+
     /**
      * Returns the goals that the options request.
      *
@@ -58,6 +61,9 @@ final class PlanOverrides {
         }
         if (removesStalePeers) {
             goals.add(ConfigChangeGoal.purgeGoal(console, oldTopology));
+        }
+        if (rebalances) {
+            goals.add(PlanCreator.scenarioGoal(new Scenario.Rebalance()));
         }
         return goals;
     }

@@ -22,18 +22,6 @@ final class SinceOption {
     /** Reads the snapshot, and checks that it is of the topology's cluster; null without {@code --since}. */
     @Nullable
     ClusterSnapshot read(Console console, LiveTopology topology) {
-        ClusterSnapshot snapshot = snapshotFile == null ? null : SnapshotFile.read(snapshotFile, console);
-        if (snapshot != null
-                && !snapshot.cluster().equals(topology.topology().backbone().name())) {
-            throw new CommandExitException(
-                    ExitCode.INVALID,
-                    Messages.format(
-                            """
-                            the --since snapshot is from cluster `%s`, but the topology describes `%s`
-
-                            Pass a snapshot of the same cluster.""",
-                            snapshot.cluster(), topology.topology().backbone().name()));
-        }
-        return snapshot;
+        return SnapshotFile.readEarlier(snapshotFile, console, topology.topology());
     }
 }

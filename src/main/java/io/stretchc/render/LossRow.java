@@ -40,7 +40,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
         boolean siteRejoins = plan.scenario() instanceof Scenario.Bridge || plan.scenario() instanceof Scenario.Return;
         return plan.losses().stream()
                 .sorted(Comparator.comparingLong(LossRow::messagesAtStake).reversed())
-                .map(loss -> siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss))
+                .map(loss -> (siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss)).withName(plan.displayName(loss.id())))
                 .sorted(Comparator.comparing(LossRow::severity))
                 .toList();
     }
@@ -48,7 +48,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
     /** Returns one row for the consumers of each stream that share an outcome, the worst first. */
     static List<LossRow> ofConsumers(Plan plan) {
         return plan.consumers().stream()
-                .map(LossRow::ofConsumerLoss)
+                .map(loss -> ofConsumerLoss(loss).withName(nameOf(loss, plan)))
                 .sorted(Comparator.comparing(LossRow::severity))
                 .toList();
     }
@@ -125,8 +125,15 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
     }
 
     private static LossRow row(ConsumerLoss loss, Severity severity, String atRisk, String cause) {
-        String name = (loss.consumers().size() == 1 ? "consumer " : "consumers ") + String.join(", ", loss.consumers())
-                + " of " + new StreamId(loss.account(), loss.stream()).path();
-        return new LossRow(name, severity, "", atRisk, cause, loss.reason());
+        return new LossRow(loss.stream(), severity, "", atRisk, cause, loss.reason());
+    }
+
+    private static String nameOf(ConsumerLoss loss, Plan plan) {
+        return (loss.consumers().size() == 1 ? "consumer " : "consumers ") + String.join(", ", loss.consumers())
+                + " of " + plan.displayName(new StreamId(loss.account(), loss.stream()));
+    }
+
+    private LossRow withName(String newName) {
+        return new LossRow(newName, severity, messages, atRisk, cause, explanation);
     }
 }

@@ -33,6 +33,7 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
             @JsonProperty("no_loss") S noLoss,
             @JsonProperty("streams") LossTable<S> streams,
             @JsonProperty("consumers") LossTable<S> consumers,
+            @JsonProperty("owner_tasks") List<OwnerVariables<S>> ownerTasks,
             @JsonProperty("warnings") List<S> warnings,
             @JsonProperty("step_summary") String stepSummary,
             @JsonProperty("duration") String duration,
@@ -46,6 +47,11 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
             @JsonProperty("version") String version,
             @JsonProperty("technique") String technique,
             @JsonProperty("id") String id) {}
+
+    record OwnerVariables<S>(
+            @JsonProperty("summary") S summary,
+            @JsonProperty("commands") List<String> commands,
+            @JsonProperty("fence") String fence) {}
 
     record LossTable<S>(
             @JsonProperty("rows") List<LossVariables<S>> rows,
@@ -104,6 +110,7 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
                 formatSentence.apply(PlanDescriptions.describeEmptyLossReport(plan)),
                 buildLossTable(LossRow.ofStreams(plan), "stream"),
                 buildLossTable(LossRow.ofConsumers(plan), "row"),
+                OwnerTasks.groupAll(plan, MAX_ROWS).stream().map(this::buildOwnerTasks).toList(),
                 formatAll(plan.warnings()),
                 formatName.apply(PlanSummary.describeSteps(plan)),
                 PlanTimeEstimate.describe(plan),
@@ -117,6 +124,10 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
                 plan.version().toString(),
                 PlanDescriptions.describeTechnique(plan),
                 Messages.escapeControls(view.id()));
+    }
+
+    private OwnerVariables<S> buildOwnerTasks(OwnerTasks.Group group) {
+        return new OwnerVariables<>(formatSentence.apply(group.summary()), group.commands(), Markdown.fenceFor(group.commands()));
     }
 
     private LossTable<S> buildLossTable(List<LossRow> rows, String noun) {

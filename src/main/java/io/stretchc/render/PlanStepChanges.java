@@ -1,5 +1,7 @@
 package io.stretchc.render;
 
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.Role;
@@ -258,6 +260,16 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     }
 
     @Override
+    public List<PlanChange> moveReplica(MoveReplica action) {
+        return change(Kind.CHANGE, subject(action.stream()), "move a replica " + action.describeRoute());
+    }
+
+    @Override
+    public List<PlanChange> moveConsumerLeaders(MoveConsumerLeaders action) {
+        return moveLeader("consumer leaders of " + plan.displayName(action.stream()), action.preferredLeaders());
+    }
+
+    @Override
     public List<PlanChange> resumeSourcing(ResumeSourcing action) {
         return action.sourcingStreams().stream()
                 .map(stream -> new PlanChange(
@@ -333,11 +345,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         };
     }
 
-    private static String subject(StreamId stream) {
-        return "stream " + stream.path();
+    private String subject(StreamId stream) {
+        return "stream " + plan.displayName(stream);
     }
 
-    private static String leaderOf(StreamId stream) {
-        return "leader of " + stream.path();
+    private String leaderOf(StreamId stream) {
+        return "leader of " + plan.displayName(stream);
     }
 }

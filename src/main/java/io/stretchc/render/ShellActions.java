@@ -1,5 +1,8 @@
 package io.stretchc.render;
 
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
+import java.util.stream.Collectors;
 import static io.stretchc.render.ShellText.quoteMessage;
 import static io.stretchc.render.ShellText.quoteName;
 
@@ -206,6 +209,18 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
         return List.of(
                 removed + " || " + retryUntilSuccess(unreachabilityGuard(member) + step.command(NatsCommand.REMOVE)),
                 retryUntilSuccess(removed));
+    }
+
+    /** A request is refused for a server that has no replica, so only one of them moves anything. */
+    @Override
+    public List<String> moveReplica(MoveReplica action) {
+        String requests = step.byHand().commands().stream().map(command -> "accepted " + command).collect(Collectors.joining(" || "));
+        return List.of("move_replica() { " + requests + "; }", retryUntilSuccess("move_replica"));
+    }
+
+    @Override
+    public List<String> moveConsumerLeaders(MoveConsumerLeaders action) {
+        return commandsOrOperator();
     }
 
     @Override

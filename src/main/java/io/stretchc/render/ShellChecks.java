@@ -1,5 +1,7 @@
 package io.stretchc.render;
 
+import io.stretchc.recovery.plan.Plan;
+import java.util.List;
 import static io.stretchc.render.ShellCheck.automatic;
 import static io.stretchc.render.ShellCheck.manual;
 import static io.stretchc.render.ShellCheck.partial;
@@ -15,7 +17,7 @@ import io.stretchc.recovery.steps.StreamCondition;
 import java.util.stream.Collectors;
 
 /** How a shell runbook checks each kind of condition. The shell functions are defined in {@code plan.sh}. */
-record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellCheck> {
+record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visitor<ShellCheck> {
     @Override
     public ShellCheck unreachable(ServerCondition.Unreachable condition) {
         return automatic("unreachable " + quoteNames(condition.servers()));
@@ -144,6 +146,9 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck streamFullyReplicated(StreamCondition.StreamFullyReplicated condition) {
+        if (!plan.hasCredentialsFor(condition.stream())) {
+            return automatic(countHolders(condition, condition.lastSequence(), List.of(), "-eq " + condition.replicas()));
+        }
         return partial(
                 "fully_replicated " + condition.replicas() + " " + condition.lastSequence() + " "
                         + streamInfoCommand(condition),
@@ -153,15 +158,42 @@ record ShellChecks(ShellContexts contexts) implements Condition.Visitor<ShellChe
 
     @Override
     public ShellCheck streamCurrent(StreamCondition.StreamCurrent condition) {
+        if (!plan.hasCredentialsFor(condition.stream())) {
+            return automatic(countHolders(condition, condition.lastSequence(), List.of(), "-ge " + condition.reachableReplicas()));
+        }
         return automatic("most " + condition.reachableReplicas() + " " + condition.lastSequence() + " "
                 + streamInfoCommand(condition));
     }
 
     @Override
     public ShellCheck streamNotOnServers(StreamCondition.StreamNotOnServers condition) {
+        if (!plan.hasCredentialsFor(condition.stream())) {
+            return automatic(countHolders(condition, 0, condition.servers(), "-eq 0"));
+        }
         return automatic(condition.servers().stream()
                 .map(server -> "off " + quoteName(server.text()) + " " + streamInfoCommand(condition))
                 .collect(Collectors.joining(" && ")));
+    }
+
+    @Override
+    public ShellCheck newPeersFilled(StreamCondition.NewPeersFilled condition) {
+        return manual("See the replicas in `nats server request jetstream --streams " + ShellWord.quote("--account=" + condition.stream().account()) + " " + contexts.system() + "`.");
+    }
+
+    /** The script waits for the end of the move, which also satisfies the condition. */
+    @Override
+    public ShellCheck replicasLeaving(StreamCondition.ReplicasLeaving condition) {
+        return automatic(countHolders(condition, 0, condition.servers(), "-le " + condition.remaining()));
+    }
+
+    @Override
+    public ShellCheck consumerLeadersAmong(StreamCondition.ConsumerLeadersAmong condition) {
+        return manual("See " + consumerReport(condition) + ".");
+    }
+
+    /** Returns a test of how many of the servers, or of all if there are none, have the stream up to a sequence. */
+    private static String countHolders(StreamCondition condition, long sequence, List<ServerName> servers, String comparison) {
+        return ("holders " + comparison + " " + sequence + " " + accountAndStream(condition) + " " + quoteNames(servers)).strip();
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class ShellPlan {
     private ShellPlan(Plan plan) {
         this.plan = plan;
         this.contexts = new ShellContexts(plan);
-        this.checks = new ShellChecks(contexts);
+        this.checks = new ShellChecks(plan, contexts);
     }
 
     /** Renders the script. It calls the shell functions of {@code plan.sh}, which it includes. */
@@ -41,6 +41,10 @@ public final class ShellPlan {
         var text = new StringBuilder("#!/bin/sh\n");
         text.append("# " + Messages.escapeControls(plan.title()) + "\n# plan " + Messages.escapeControls(id) + "\n");
         plan.warnings().forEach(warning -> text.append("# Warning: " + Messages.escapeControls(warning) + "\n"));
+        for (OwnerTasks.Group tasks : OwnerTasks.groupAll(plan, Integer.MAX_VALUE)) {
+            text.append("# " + OwnerTasks.HEADING + ": " + Messages.escapeControls(tasks.summary()) + "\n");
+            tasks.commands().forEach(command -> text.append("#   " + command + "\n"));
+        }
         text.append("SYSTEM=" + contexts.system() + "\n");
         text.append("CLUSTER=" + ShellText.quoteName(plan.cluster()) + "\n");
         text.append("[ -n \"${PROGRESS:-}\" ] || PROGRESS=" + ShellWord.quote(progressFile(id)) + "\n");

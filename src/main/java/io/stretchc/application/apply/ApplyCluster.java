@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import java.util.function.UnaryOperator;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.Connection;
@@ -82,11 +83,20 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     /** Retries once through another server if the connected one stalls; observing changes nothing. */
     @Override
     public ClusterSnapshot look() throws QueryFault {
+        return look(observer -> needsConfigurations ? observer : observer.withoutConfigurations());
+    }
+
+    /** Takes a snapshot that also has the limits of accounts, on which the plan depends. */
+    ClusterSnapshot lookWithAccounts() throws QueryFault {
+        return topology.backbone().access().operator() == null ? look() : look(Observer::withAccounts);
+    }
+
+    private ClusterSnapshot look(UnaryOperator<Observer> scope) throws QueryFault {
         if (scenario instanceof Scenario.UpdateHosts) {
             return ClusterSnapshot.ofStoppedCluster(topology.backbone()); // It must work on a split cluster too.
         }
         try {
-            return observe();
+            return observe(scope);
         } catch (QueryFault e) {
             if (scenario.isPlannedFromHosts() && lastMembers.isEmpty() && e.reason() == QueryFault.Reason.UNREACHABLE) {
                 disconnect();
@@ -95,16 +105,15 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             if (e.reason() != QueryFault.Reason.LOST) {
                 throw e;
             }
-            return observe();
+            return observe(scope);
         }
     }
 
-    private ClusterSnapshot observe() throws QueryFault {
+    private ClusterSnapshot observe(UnaryOperator<Observer> scope) throws QueryFault {
         ServerPingMonitor monitor = systemConnection();
         try {
-            var observer = new Observer(monitor, new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now);
-            ClusterSnapshot snapshot = (needsConfigurations ? observer : observer.withoutConfigurations())
-                    .observe(LiveCluster.expected(topology));
+            Observer observer = scope.apply(new Observer(monitor, new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now));
+            ClusterSnapshot snapshot = observer.observe(LiveCluster.expected(topology));
             lastMembers = snapshot.ownClusterServers();
             return snapshot;
         } catch (QueryFault e) {

@@ -1,5 +1,7 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.render.PlanView;
+import io.stretchc.render.OwnerTasks;
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
@@ -88,6 +90,10 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         } else {
             console.say("Apply finished with failed health checks: " + steps + ".");
             printViolations(violations);
+        }
+        String leftToOwners = OwnerTasks.renderSummary(new PlanView(plan, "", options.file()), console.screen());
+        if (!leftToOwners.isEmpty()) {
+            console.say(leftToOwners.stripTrailing());
         }
     }
 

@@ -209,14 +209,14 @@ public final class ApplyRun {
             throws ApplyFailure, QueryFault, CredentialsException {
         var splitBrain = new SplitBrainPreflight(
                 topology, options.connection().findCredentials(console, topology.topology()), console.clock());
-        ClusterSnapshot snapshot = cluster.look();
+        ClusterSnapshot snapshot = takesLock() ? cluster.look() : cluster.lookWithAccounts();
         if (plan.scenario().isPlannedFromHosts() && snapshot.servers().isEmpty()) {
             return snapshot;
         }
         if (takesLock()) {
             cluster.lock();
             LOG.debug("Acquired the cluster lock");
-            snapshot = cluster.look(); // the previous holder may have changed the cluster until now
+            snapshot = cluster.lookWithAccounts(); // the previous holder may have changed the cluster until now
         }
         Optional<String> refusal = splitBrain.findRefusal(snapshot);
         if (refusal.isPresent()) {
@@ -440,7 +440,7 @@ public final class ApplyRun {
     /**
      * Connects to each account. A rejection is tolerated if some server lacks the account: the plan may be adding it.
      */
-    private static void checkCredentials(ApplyCluster cluster, SortedSet<String> accounts, ClusterSnapshot snapshot)
+    private void checkCredentials(ApplyCluster cluster, SortedSet<String> accounts, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault {
         LiveAccounts live = cluster.accounts();
         List<String> missing = accounts.stream()
@@ -450,8 +450,9 @@ public final class ApplyRun {
         if (!missing.isEmpty()) {
             throw ApplyFailure.refused(
                     Reason.CREDENTIALS_MISSING,
-                    "the plan changes streams in accounts without credentials\n\nNo changes were made.\n\n%s",
-                    missing.stream().map(Messages::toOneLine).collect(Collectors.joining("\n")));
+                    "the plan changes streams in accounts without credentials\n\nNo changes were made.\n\n%s%s",
+                    missing.stream().map(Messages::toOneLine).collect(Collectors.joining("\n")),
+                    plan.scenario().changesTopology() ? "" : "\nOr create the plan again on this machine. It then leaves these accounts to their owners.");
         }
         if (snapshot.servers().isEmpty()) {
             return; // The plan starts the cluster.

@@ -102,7 +102,7 @@ record StalePlanCheck(
                 plan.strategy().technique(),
                 backups.plannedBackups(),
                 List.of());
-        return Planner.plan(input, plan.scenario());
+        return Planner.plan(input.withoutCredentialsFor(plan.accountsWithoutCredentials()), plan.scenario());
     }
 
     private static List<String> describe(List<Staleness.Difference> differences) {

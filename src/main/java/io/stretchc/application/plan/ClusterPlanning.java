@@ -64,7 +64,7 @@ final class ClusterPlanning {
         String snapshotFile = request.snapshot();
         if (snapshotFile != null) {
             SnapshotCodec.Reading.Good read = SnapshotFile.readWithFingerprint(snapshotFile, console);
-            return new PlanInput(topology.topology(), source(), read.snapshot(), read.fingerprint(), technique);
+            return inputFor(topology.topology(), read.snapshot(), read.fingerprint());
         }
         lostServers = new LostServerCheck(topology, request.connection().findCredentials(console, topology.topology()));
         try (var live = new LiveSource(request.connection(), console, topology.topology())) {
@@ -73,7 +73,13 @@ final class ClusterPlanning {
     }
 
     PlanInput inputFor(ResolvedTopology declared, ClusterSnapshot snapshot) {
-        return new PlanInput(declared, source(), snapshot, new SnapshotCodec().fingerprint(snapshot), technique);
+        return inputFor(declared, snapshot, new SnapshotCodec().fingerprint(snapshot));
+    }
+
+    private PlanInput inputFor(ResolvedTopology declared, ClusterSnapshot snapshot, String fingerprint) {
+        return new PlanInput(declared, source(), snapshot, fingerprint, technique)
+                .withoutCredentialsFor(snapshot.accountsWithoutCredentials())
+                .withEarlierSnapshot(SnapshotFile.readEarlier(request.since(), console, declared));
     }
 
     /** A plan must not depend on the directory, which differs from machine to machine. */

@@ -53,14 +53,7 @@ final class PlanBackups {
                         .flatMap(found -> checkUsable(found, version).stream())
                         .findFirst()
                         .ifPresent(backup -> usable.put(stream, backup)));
-        return new PlanInput(
-                input.topology(),
-                input.source(),
-                input.snapshot(),
-                input.fingerprint(),
-                input.technique(),
-                usable,
-                skipped);
+        return input.withBackups(usable, skipped);
     }
 
     private Map<StreamId, List<BackupSearch.Candidate>> findCandidates(PlanInput input) throws BackupException {

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the topology file
  * @param snapshot the snapshot file to plan from; null to observe the live cluster
+ * @param since the file of a snapshot from before a loss; null if there is none
  * @param output the file to write the plan to; null for standard output
  * @param detailedExitCode whether exit code 3 reports that there is something to do
  * @param isAppliedNext whether {@code apply} runs the plan at once, so that a summary is printed instead of commands
  */
 public record PlanRequest(
         String file,
-        @Nullable String snapshot,
+        @Nullable String snapshot, @Nullable String since,
         @Nullable String output,
         boolean detailedExitCode,
         boolean isAppliedNext,

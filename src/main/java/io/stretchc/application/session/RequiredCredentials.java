@@ -25,12 +25,7 @@ public final class RequiredCredentials {
     /** The accounts in which these steps change streams. */
     public static SortedSet<String> accounts(List<Step> steps) {
         var accounts = new TreeSet<String>();
-        for (Step step : steps) {
-            StreamId stream = step.action().stream();
-            if (stream != null && !step.action().is(WAITS)) {
-                accounts.add(stream.account());
-            }
-        }
+        steps.forEach(step -> step.action().requiredAccount().ifPresent(accounts::add));
         return accounts;
     }
 

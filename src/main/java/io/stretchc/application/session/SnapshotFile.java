@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.system.AtomicFile;
@@ -47,6 +48,23 @@ public final class SnapshotFile {
     public static ClusterSnapshot read(String name, Console console) {
         console.showActivity("Reading the snapshot");
         return readWithFingerprint(name, console).snapshot();
+    }
+
+    /** Reads the snapshot of {@code --since}, and checks that it is of the topology's cluster; null for null. */
+    public static @Nullable ClusterSnapshot readEarlier(@Nullable String name, Console console, ResolvedTopology topology) {
+        ClusterSnapshot snapshot = name == null ? null : read(name, console);
+        if (snapshot != null
+                && !snapshot.cluster().equals(topology.backbone().name())) {
+            throw new CommandExitException(
+                    ExitCode.INVALID,
+                    Messages.format(
+                            """
+                            the --since snapshot is from cluster `%s`, but the topology describes `%s`
+
+                            Pass a snapshot of the same cluster.""",
+                            snapshot.cluster(), topology.backbone().name()));
+        }
+        return snapshot;
     }
 
     /** Reads a snapshot and its fingerprint. An unusable file ends the command. */

@@ -91,6 +91,13 @@ public record ClusterSnapshot(
         return isShared ? name + " (" + id.substring(0, Math.min(id.length(), SHORT_ID_LENGTH)) + ")" : name;
     }
 
+    /** Returns the ids of the accounts with observed streams for which the observation had no usable credentials. */
+    public SortedSet<String> accountsWithoutCredentials() {
+        var ids = new TreeSet<String>();
+        gaps.stream().filter(Gap::isMissingCredentials).forEach(gap -> gap.account().ifPresent(ids::add));
+        return ids;
+    }
+
     /** Returns a copy with the given accounts. */
     public ClusterSnapshot withAccounts(List<AccountState> newAccounts) {
         return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, newAccounts);

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
@@ -16,6 +17,11 @@ import java.util.Optional;
 public record Gap(
         @JsonProperty("subject") String subject,
         @JsonProperty("reason") String reason) implements Comparable<Gap> {
+    private static final String MISSING_CREDENTIALS = "no credentials, ";
+
+    /** How earlier versions began that reason. */
+    private static final String FORMER_MISSING_CREDENTIALS = "No credentials for account ";
+
     /** The kind of object that a gap is about. */
     public enum Kind {
         SERVER("server "),
@@ -37,6 +43,11 @@ public record Gap(
 
     public static Gap ofAccount(String account, String reason) {
         return new Gap(Kind.ACCOUNT.prefix + account, reason);
+    }
+
+    /** Creates the gap of an account whose streams could not be listed for lack of credentials. */
+    public static Gap ofMissingCredentials(String account, String explanation) {
+        return ofAccount(account, MISSING_CREDENTIALS + explanation);
     }
 
     /** Creates a gap in the state of accounts that cannot be attributed to any one of them. */
@@ -65,6 +76,22 @@ public record Gap(
     /** Returns the account, if this is a gap of kind {@link Kind#ACCOUNT}. */
     public Optional<String> account() {
         return kind() == Kind.ACCOUNT ? Optional.of(subject.substring(Kind.ACCOUNT.prefix.length())) : Optional.empty();
+    }
+
+    /** Returns whether the observation had no credentials for the account, or none that the servers accepted. */
+    public boolean isMissingCredentials() {
+        return kind() == Kind.ACCOUNT
+                && (reason.startsWith(MISSING_CREDENTIALS) || reason.startsWith(FORMER_MISSING_CREDENTIALS));
+    }
+
+    /** Returns the subject, with the name of its account in place of the id. */
+    String subjectWithName(UnaryOperator<String> nameOfAccount) {
+        String path = subject.substring(kind().prefix.length());
+        int accountEnd = kind() == Kind.STREAM ? path.lastIndexOf('/') : path.length();
+        if (kind() == Kind.SERVER || kind() == Kind.OTHER || accountEnd < 0) {
+            return subject;
+        }
+        return kind().prefix + nameOfAccount.apply(path.substring(0, accountEnd)) + path.substring(accountEnd);
     }
 
     public boolean isAboutServer(ServerName server) {

@@ -69,7 +69,7 @@ public final class StoreCapacity {
                 .toList();
     }
 
-    private long freeBytes(ServerName server) {
+    public long freeBytes(ServerName server) {
         Long limit = limits.get(server);
         return limit == null ? Long.MAX_VALUE : limit - reserved.getOrDefault(server, 0L);
     }

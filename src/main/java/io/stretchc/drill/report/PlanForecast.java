@@ -1,5 +1,7 @@
 package io.stretchc.drill.report;
 
+import io.stretchc.recovery.plan.OwnerTask;
+import java.util.Map;
 import io.stretchc.drill.random.TenantConsumer;
 import io.stretchc.drill.random.TenantStream;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -20,7 +22,10 @@ public record PlanForecast(List<LossEntry> losses, List<ConsumerLoss> consumers,
         return new PlanForecast(
                 plans.stream().flatMap(plan -> plan.losses().stream()).toList(),
                 plans.stream().flatMap(plan -> plan.consumers().stream()).toList(),
-                List.of());
+                plans.get(plans.size() - 1).streamsLeftToOwners().entrySet().stream()
+                        .filter(entry -> entry.getValue() == OwnerTask.State.UNAVAILABLE)
+                        .map(Map.Entry::getKey)
+                        .toList());
     }
 
     /** Returns whether the loss report covers a message: the stream is at risk, and its best replica ended earlier. */

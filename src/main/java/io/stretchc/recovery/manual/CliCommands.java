@@ -1,5 +1,6 @@
 package io.stretchc.recovery.manual;
 
+import java.util.ArrayList;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
@@ -49,6 +50,27 @@ public final class CliCommands {
         return inAccount(stream.account(), subcommand, options, stream.name());
     }
 
+    /** Formats a {@code nats stream} command for the owner of an account, who runs it in their own context. */
+    public static String forOwner(String subcommand, List<String> options, String stream, String... operands) {
+        var words = new ArrayList<>(options);
+        if (stream.startsWith("-")) {
+            words.add("--");
+        }
+        words.add(stream);
+        words.addAll(List.of(operands));
+        return "nats stream " + subcommand + " " + ShellWord.joinQuoted(words.toArray(String[]::new));
+    }
+
+    /** Formats a request in the system account. */
+    public String systemRequest(String subject, String payload) {
+        return inSystemAccount(requestCommand(subject, payload), subject, payload);
+    }
+
+    /** {@code nats request} expands Go templates in the subject and the body unless it is told not to. */
+    private static String requestCommand(String subject, String payload) {
+        return subject.contains("{{") || payload.contains("{{") ? "request --no-templates" : "request";
+    }
+
     /** Formats a {@code nats stream} command. An operand that looks like an option is preceded by two dashes. */
     public String inAccount(String account, String subcommand, List<String> options, String operand) {
         String separator = operand.startsWith("-") ? " -- " : " ";
@@ -61,15 +83,10 @@ public final class CliCommands {
                 + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), peerNameOrId);
     }
 
-    /**
-     * Creates a stream by a raw request, because the CLI has no options for some settings. {@code nats request} expands
-     * Go templates in the subject and the body unless it is told not to.
-     */
+    /** Creates a stream by a raw request, because the CLI has no options for some settings. */
     public String createStream(StreamId stream, String config) {
         String subject = "$JS.API.STREAM.CREATE." + stream.name();
-        boolean looksLikeTemplate = subject.contains("{{") || config.contains("{{");
-        String command = looksLikeTemplate ? "nats request --no-templates " : "nats request ";
-        return command + ShellWord.joinQuoted(contextOption(stream.account()), subject, config);
+        return "nats " + requestCommand(subject, config) + " " + ShellWord.joinQuoted(contextOption(stream.account()), subject, config);
     }
 
     public static List<String> tagOptions(List<String> tags) {

@@ -1,5 +1,11 @@
 package io.stretchc.recovery.plan;
 
+import java.util.TreeSet;
+import java.util.TreeMap;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.SortedSet;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -25,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumers the loss report for consumers, ordered by account and stream
  * @param pointOfNoReturn the first irreversible step; null if there is none
  * @param warnings what the operator must know before approving the plan
+ * @param accounts the accounts that have a name, lack credentials or have tasks for their owners, ordered by id
  */
 public record Plan(
         @JsonProperty("scenario") Scenario scenario,
@@ -37,8 +44,26 @@ public record Plan(
         @JsonProperty("consumers") @Stored(optional = true) List<ConsumerLoss> consumers,
         @JsonProperty("point_of_no_return") @Nullable StepId pointOfNoReturn,
         @JsonProperty("warnings") @Stored(mayBeEmpty = true) List<String> warnings,
-        @JsonProperty("steps") @Stored(mayBeEmpty = true) List<Step> steps) {
+        @JsonProperty("steps") @Stored(mayBeEmpty = true) List<Step> steps,
+        @JsonProperty("accounts") @Stored(optional = true) List<PlanAccount> accounts) {
+
     private static final int SHORT_ID_LENGTH = 12;
+
+    /** Creates a plan that has the credentials of all accounts. */
+    public Plan(
+            Scenario scenario,
+            String cluster,
+            ServerVersion version,
+            Source topology,
+            String snapshot,
+            Strategy strategy,
+            List<LossEntry> losses,
+            List<ConsumerLoss> consumers,
+            @Nullable StepId pointOfNoReturn,
+            List<String> warnings,
+            List<Step> steps) {
+        this(scenario, cluster, version, topology, snapshot, strategy, losses, consumers, pointOfNoReturn, warnings, steps, List.of());
+    }
 
     /**
      * The plan for a cluster that needs no change. Pipelines handle it like any other plan.
@@ -83,6 +108,39 @@ public record Plan(
     /** Returns whether the plan has no steps. */
     public boolean isEmpty() {
         return steps.isEmpty();
+    }
+
+    /** Returns the ids of the accounts in which the plan uses only the system account. */
+    public SortedSet<String> accountsWithoutCredentials() {
+        return accounts.stream().filter(PlanAccount::lacksCredentials).map(PlanAccount::id).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns whether steps and repairs may use the credentials of a stream's account. */
+    public boolean hasCredentialsFor(StreamId stream) {
+        return findAccount(stream.account()).filter(PlanAccount::lacksCredentials).isEmpty();
+    }
+
+    /** Returns the streams that the plan leaves to the owners of their accounts, with the worst state of each. */
+    public SortedMap<StreamId, OwnerTask.State> streamsLeftToOwners() {
+        var states = new TreeMap<StreamId, OwnerTask.State>();
+        for (PlanAccount account : accounts) {
+            account.tasks().forEach(task -> states.putIfAbsent(new StreamId(account.id(), task.stream()), task.state()));
+        }
+        return states;
+    }
+
+    /** Returns {@code ACCOUNT/STREAM} with the name of the account in place of its id. It is not escaped. */
+    public String displayName(StreamId stream) {
+        return new StreamId(accountName(stream.account()), stream.name()).path();
+    }
+
+    /** Returns the name of an account, or its id if it has no other. It is not escaped. */
+    public String accountName(String id) {
+        return findAccount(id).map(PlanAccount::displayName).orElse(id);
+    }
+
+    private Optional<PlanAccount> findAccount(String id) {
+        return accounts.stream().filter(account -> account.id().equals(id)).findFirst();
     }
 
     /** Returns the steps that cannot be undone. */

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.RunningStandbys;
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param technique the requested technique for restoring the quorum; null to choose the best for the version
  * @param backups the newest usable backup of each stream that has one
  * @param unusableBackupReasons a sentence for each backup that was found but cannot be used
+ * @param accountsWithoutCredentials the accounts whose streams the plan may change only through the system account
+ * @param earlierSnapshot a snapshot from before a loss, which names what no server lists any more; null if there is none
  */
 public record PlanInput(
         ResolvedTopology topology,
@@ -33,14 +37,52 @@ public record PlanInput(
         String fingerprint,
         @Nullable Technique technique,
         SortedMap<StreamId, Backup> backups,
-        List<String> unusableBackupReasons) {
+        List<String> unusableBackupReasons,
+        SortedSet<String> accountsWithoutCredentials,
+        @Nullable ClusterSnapshot earlierSnapshot) {
+
+    /** Creates an input with the credentials of all accounts, and without an earlier snapshot. */
+    public PlanInput(
+            ResolvedTopology topology,
+            Plan.Source source,
+            ClusterSnapshot snapshot,
+            String fingerprint,
+            @Nullable Technique technique,
+            SortedMap<StreamId, Backup> backups,
+            List<String> unusableBackupReasons) {
+        this(topology, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, new TreeSet<>(), null);
+    }
+
+    /** Returns this input with the usable backups, and the reasons why others are not. */
+    public PlanInput withBackups(SortedMap<StreamId, Backup> usable, List<String> reasons) {
+        return new PlanInput(topology, source, snapshot, fingerprint, technique, usable, reasons, accountsWithoutCredentials, earlierSnapshot);
+    }
+
+    /** Returns this input for a plan that must do without the credentials of these accounts. */
+    public PlanInput withoutCredentialsFor(SortedSet<String> accounts) {
+        return new PlanInput(topology, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, accounts, earlierSnapshot);
+    }
+
+    /**
+     * Returns this input with credentials for every account in which the topology declares streams. A pipeline often
+     * plans a change with fewer credentials than it applies it with.
+     */
+    PlanInput withCredentialsForDeclaredStreams() {
+        var accounts = new TreeSet<>(accountsWithoutCredentials);
+        topology.source().streams().forEach(stream -> accounts.remove(stream.account().text()));
+        return withoutCredentialsFor(accounts);
+    }
+
+    public PlanInput withEarlierSnapshot(@Nullable ClusterSnapshot earlier) {
+        return new PlanInput(topology, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, accountsWithoutCredentials, earlier);
+    }
     /** Returns this input with running replacements declared in the place of the servers that they replaced. */
     public PlanInput withRunningReplacements() {
         return with(ReplacementResolver.of(topology, snapshot).topology());
     }
 
     private PlanInput with(ResolvedTopology other) {
-        return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unusableBackupReasons);
+        return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, accountsWithoutCredentials, earlierSnapshot);
     }
 
     /**

@@ -84,7 +84,7 @@ final class PlanTitle {
     }
 
     private static boolean isScaling(Action action) {
-        return action.is(Trait.CHANGES_REPLICAS) && action.destinationTags().isEmpty();
+        return action.is(Trait.CHANGES_REPLICAS) && action.configuredReplicas().isPresent();
     }
 
     private void addServers(String verb, Function<Action, @Nullable ServerName> affectedServer) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.recovery.plan.maintenance.RebalancePlanner;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
@@ -151,6 +152,12 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     }
 
     @Override
+    public PlanResult rebalance(Scenario.Rebalance scenario) {
+        PlanningContext context = contextWithRunningNames();
+        return planIfAllowed(Purpose.REBALANCE, context, () -> new RebalancePlanner(context, scenario));
+    }
+
+    @Override
     public PlanResult refill(Scenario.Refill scenario) {
         PlanningContext context = contextForCluster();
         return planIfAllowed(Purpose.NO_STREAM_MOVES, context, () -> new RefillPlanner(context, scenario));
@@ -158,13 +165,13 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
 
     @Override
     public PlanResult upgrade(Scenario.Upgrade scenario) {
-        PlanningContext context = contextForCluster();
+        var context = new PlanningContext(input.withCredentialsForDeclaredStreams(), null);
         return planIfAllowed(Purpose.UPGRADE, context, () -> new UpgradePlanner(context, scenario));
     }
 
     @Override
     public PlanResult converge(Scenario.Converge scenario) {
-        PlanningContext context = contextWithRunningNames();
+        var context = new PlanningContext(input.withRunningReplacements().withCredentialsForDeclaredStreams(), null);
         Purpose purpose = scenario.restart().isEmpty() ? Purpose.CONVERGE : Purpose.CONVERGE_WITH_RESTARTS;
         return planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario));
     }

@@ -133,6 +133,9 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
         TOO_FEW_SERVERS,
         /** The servers to which a stream must move have too little storage. */
         INSUFFICIENT_STORAGE,
+
+        /** The limits or replica tiers of an account do not allow a change of its streams. */
+        ACCOUNT_LIMIT,
         /** The leader of a stream lacks messages that a follower has. */
         LEADER_BEHIND,
         /** There is no meta leader, and the scenario needs one. */

@@ -118,6 +118,11 @@ public sealed interface Scenario {
         return false;
     }
 
+    /** Returns whether every step only evens out the load, so that none is needed for the plan to be safe. */
+    default boolean onlyRebalances() {
+        return false;
+    }
+
     /** Returns whether the plan creates the cluster on empty hosts. */
     default boolean isFirstDeployment() {
         return false;
@@ -391,6 +396,30 @@ public sealed interface Scenario {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.home(this);
+        }
+    }
+
+    /** Spreads replicas over sites and servers, and leaders over the servers that they prefer. */
+    @JsonTypeName("rebalance")
+    record Rebalance() implements Scenario {
+        @Override
+        public List<String> words() {
+            return List.of("--rebalance");
+        }
+
+        @Override
+        public String title() {
+            return "Rebalance replicas and leaders";
+        }
+
+        @Override
+        public boolean onlyRebalances() {
+            return true;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.rebalance(this);
         }
     }
 
@@ -724,7 +753,11 @@ public sealed interface Scenario {
 
         R evacuate(Evacuate scenario);
 
-        /** This method and the next have defaults, so that visitors of earlier versions still compile. */
+        /** This method and the following ones have defaults, so that visitors of earlier versions still compile. */
+        default R rebalance(Rebalance scenario) {
+            throw new UnsupportedOperationException(scenario.word());
+        }
+
         default R start(Start scenario) {
             throw new UnsupportedOperationException(scenario.word());
         }

@@ -57,6 +57,12 @@ public enum WarningKind {
     /** Replicas move within their placement, and may end up in one site. */
     REPLICAS_NOT_MOVED_BACK,
 
+    /** Replicated streams stay in one site, although their placement allows more. */
+    STREAM_STAYS_IN_ONE_SITE,
+
+    /** A rebalance cannot move some replicas or leaders. */
+    NOT_REBALANCED,
+
     /** A move fails unless other streams leave its destination first. */
     STORAGE_MAY_BE_INSUFFICIENT,
     /** The moves copy a gigabyte or more. */
@@ -80,6 +86,9 @@ public enum WarningKind {
     DECLARED_SERVERS_MISSING,
     /** Lost servers may belong to a connected cluster, whose streams are unknown. */
     CONNECTED_CLUSTER_UNSEEN,
+    /** Streams of some accounts are seen and changed only through the system account. */
+    ACCOUNTS_WITHOUT_CREDENTIALS,
+
     /** The snapshot is incomplete. */
     OBSERVATION_GAPS,
     /** Without a meta leader, undeclared streams that have no surviving replica are unknown. */

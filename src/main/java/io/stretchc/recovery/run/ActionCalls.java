@@ -1,5 +1,7 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import static io.stretchc.recovery.run.JetStreamApi.SYSTEM_ACCOUNT;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -85,6 +87,7 @@ record ActionCalls(
     private static final Duration RESCUE_RETRY_INTERVAL = Duration.ofMillis(250);
     private static final Duration META_CHANGE_RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration STREAM_CHANGE_RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration REPLICA_MOVE_RETRY_INTERVAL = Duration.ofSeconds(20);
 
     /** The time without a further response after which all servers are taken to have responded to a rescue. */
     private static final Duration RESCUE_QUIET_PERIOD = Duration.ofMillis(500);
@@ -300,6 +303,30 @@ record ActionCalls(
 
     private static String peerPayload(String nameOrId) {
         return JSON.createObjectNode().put("peer", nameOrId).toString();
+    }
+
+    /**
+     * A request without a response counts as made, and the next one waits until the move would have shown. Repeating it
+     * during the move of a stream with one replica left that stream empty (2.9.25).
+     */
+    @Override
+    public Optional<Call> moveReplica(MoveReplica action) {
+        return action.stream()
+                .in(snapshot)
+                .flatMap(state -> action.sources().stream().filter(state::hasMember).findFirst())
+                .map(action::payload)
+                .map(payload -> new Call(action.subject() + " " + payload, REPLICA_MOVE_RETRY_INTERVAL, () -> {
+                    Response response = api().request(SYSTEM_ACCOUNT, action.subject(), payload);
+                    boolean mayBeMoving = response.isUnanswered()
+                            || response.hasError(ErrorCode.STREAM_MOVE_IN_PROGRESS)
+                            || response.hasError(ErrorCode.PEER_NOT_MEMBER);
+                    return mayBeMoving ? response.toToleratedReply() : response.toReply();
+                }));
+    }
+
+    @Override
+    public Optional<Call> moveConsumerLeaders(MoveConsumerLeaders action) {
+        return leaderCalls().transferConsumerLeaders(action.stream(), action.preferredLeaders());
     }
 
     @Override

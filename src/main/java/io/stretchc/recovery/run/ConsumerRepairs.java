@@ -73,8 +73,25 @@ final class ConsumerRepairs {
                         "success"));
     }
 
-    /** Deletes consumers and creates them again. They lose their positions. */
+    /**
+     * Deletes consumers and creates the durable ones again. They lose their positions. An ephemeral consumer is only
+     * deleted, as the removal of its server would do.
+     */
     Call recreate(StreamId stream, List<ConsumerState> consumers) {
+        List<ConsumerState> ephemeral = consumers.stream().filter(consumer -> !consumer.durable()).toList();
+        return ephemeral.isEmpty() ? recreateDurable(stream, consumers) : deleteEphemeral(stream, ephemeral);
+    }
+
+    private Call deleteEphemeral(StreamId stream, List<ConsumerState> consumers) {
+        return new Call("delete the ephemeral consumer " + formatNames(consumers) + " of " + stream.name(), RETRY_INTERVAL, () -> {
+            for (ConsumerState consumer : consumers) {
+                delete(new SavedConsumer(stream, consumer.name(), consumer.json()));
+            }
+            return Reply.success("deleted " + formatNames(consumers) + ", which had no replica left");
+        });
+    }
+
+    private Call recreateDurable(StreamId stream, List<ConsumerState> consumers) {
         String result = "recreated " + formatNames(consumers) + " of " + stream.path()
                 + " without the delivery position: the only consumer replica was on a permanently lost server";
         return new Call(
@@ -111,7 +128,7 @@ final class ConsumerRepairs {
     }
 
     /**
-     * Finds the durable consumers of a stream whose only replica was on a lost server. While the stream moves, such a
+     * Finds the consumers of a stream whose only replica was on a lost server. While the stream moves, such a
      * consumer has a second, empty peer, and no quorum.
      */
     static List<ConsumerState> findLost(StreamId stream, ClusterSnapshot snapshot, Set<ServerName> lostServers) {
@@ -119,9 +136,7 @@ final class ConsumerRepairs {
                 snapshot.ownClusterServers().stream().map(ServerState::peer).collect(Collectors.toSet());
         return stream.in(snapshot).stream()
                 .flatMap(state -> state.consumers().stream())
-                .filter(consumer -> consumer.durable()
-                        && consumer.replicas() == 1
-                        && consumer.members().size() > 1)
+                .filter(consumer -> (consumer.replicas() == 1 || !consumer.durable()) && consumer.members().size() > 1)
                 .filter(consumer -> consumer.members().stream()
                         .anyMatch(peer -> peer.name() != null && lostServers.contains(peer.name())))
                 .filter(consumer -> consumer.hasLostQuorum(peer -> reachablePeerIds.contains(peer.peer())))

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.StreamCondition;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -52,6 +53,18 @@ record LeaderCalls(
                 stream.account(),
                 STREAM_STEP_DOWN_PREFIX + stream.name(),
                 successorPayload(preferred, stream.members()));
+    }
+
+    /** Makes the consumer leaders step down that are not on a preferred server. Empty while all of them are electing. */
+    Optional<Call> transferConsumerLeaders(StreamId stream, List<ServerName> preferred) {
+        var requests = new TreeMap<String, String>();
+        stream.in(snapshot).stream()
+                .flatMap(state -> new StreamCondition.ConsumerLeadersAmong(stream, preferred).findLedElsewhere(state).stream())
+                .filter(consumer -> consumer.now() != null)
+                .forEach(consumer -> requests.put(
+                        CONSUMER_STEP_DOWN_PREFIX + stream.name() + "." + consumer.name(),
+                        successorPayload(preferred, consumer.members())));
+        return stepDownAll(stream, requests);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Set;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.CheckContext;
@@ -17,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The standard {@link EndCheck}: verifies the invariants that the plan's scenario is expected to establish. */
+/** The standard {@link EndCheck}: verifies the invariants that the plan's scenario is expected to establish, except for the streams that the plan leaves to their owners. */
 public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison comparison) implements EndCheck {
     /** Compares a running server with its compiled configuration; see {@link EndCheck#unlike}. */
     @FunctionalInterface
@@ -49,10 +51,12 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     public List<String> broken(
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
+        Set<StreamId> leftToOwners = plan.streamsLeftToOwners().keySet();
         return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
                 .invariants()
                 .describeViolations(new CheckContext(
-                        withUndeclaredMembers(current, snapshot), snapshot, earlier, null, ConfigComparison.UNKNOWN));
+                        withUndeclaredMembers(current, snapshot), snapshot, earlier, null, ConfigComparison.UNKNOWN),
+                        (account, stream) -> leftToOwners.contains(new StreamId(account, stream)));
     }
 
     /**

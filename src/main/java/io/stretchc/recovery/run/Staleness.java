@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.Trait;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Sequences and message counts, which change constantly. Each step checks those that it depends on.
  *   <li>Waits for streams. Under load a replica can lag in one snapshot and be current in the next, so that only one of
  *       the plans has the wait. A missing wait does no harm, because every plan ends with a verification.
+ *   <li>Steps that only rebalance. Elections and new streams change them all the time, and each is safe by itself.
  *   <li>Steps that the operator has done manually since. {@code apply} finds their postconditions met.
  * </ul>
  */
@@ -236,6 +238,7 @@ public final class Staleness {
         var steps = new LinkedHashMap<String, Step>();
         plan.steps().stream()
                 .filter(s -> s.action().stream() == null || !s.action().is(WAITS))
+                .filter(s -> !plan.scenario().onlyRebalances() && !s.action().is(Trait.ONLY_REBALANCES))
                 .forEach(s -> steps.put(s.id().text(), s));
         return steps;
     }

@@ -65,7 +65,7 @@ final class StepRepairs {
             return rules;
         }
         step.action().destinationTags().ifPresent(tags -> rules.add(new CancelMoveRule(new MoveStream(stream, tags))));
-        if (step.action().awaitsReplication()) {
+        if (step.action().awaitsReplication() && session.plan().hasCredentialsFor(stream)) {
             var reelection = new ReelectLeaderRule(stream);
             rules.add(new RecreateConsumerRule(stream));
             rules.add(reelection);
@@ -188,6 +188,7 @@ final class StepRepairs {
                 ServerName leader = stream.now().leader();
                 if (leader != null
                         && stream.members().size() > 2
+                        && session.plan().hasCredentialsFor(StreamId.of(stream))
                         && unmet.stream().anyMatch(condition -> condition.concerns(StreamId.of(stream)))
                         && hasStalledReplica(stream, leader)) {
                     return Optional.of(

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 
 import io.stretchc.cluster.host.ServerLocation;
@@ -266,6 +268,17 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome moveStreamLeader(MoveStreamLeader action) {
         return effectsOn(action).transferLeadership(action.preferredLeaders());
+    }
+
+    @Override
+    public Outcome moveReplica(MoveReplica action) {
+        return effectsOn(action).moveReplica(action);
+    }
+
+    /** A world has no consumers. */
+    @Override
+    public Outcome moveConsumerLeaders(MoveConsumerLeaders action) {
+        return new Done(world);
     }
 
     @Override

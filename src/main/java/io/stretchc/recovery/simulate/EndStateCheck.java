@@ -157,7 +157,10 @@ final class EndStateCheck extends SafetyCheck {
         }
         for (StreamGroup stream : end.streams().values()) {
             boolean hasQuorum = stream.canElectLeader(reachable);
-            if (drained.contains(stream.leader()) || (hasQuorum && !stream.canElectLeader(others))) {
+            // Without credentials a leader cannot be moved. It steps down when its server stops.
+            boolean keepsLeader = drained.contains(stream.leader()) && !trace.owners().lacksCredentials(stream.id());
+            boolean losesQuorum = hasQuorum && !stream.canElectLeader(others) && !trace.owners().mayStayUnavailable(stream.id());
+            if (keepsLeader || losesQuorum) {
                 report(
                         ViolationCause.DRAINED_SERVER_NEEDED,
                         stream.id(),
@@ -169,7 +172,7 @@ final class EndStateCheck extends SafetyCheck {
     /**
      * A stream must be fully replicated. If too few servers are left, or one of its peers may stay down, it must at
      * least accept writes. A stream that the loss report calls gone may be left alone, because it cannot be recreated
-     * without its configuration.
+     * without its configuration. A stream that the plan leaves to its owner must be no worse than the plan says.
      */
     private void checkStream(StreamGroup stream) {
         LossEntry entry = trace.losses().get(stream.id());
@@ -181,6 +184,9 @@ final class EndStateCheck extends SafetyCheck {
         }
         if (expected.fullyReplicated() == ExpectedEndState.FullyReplicated.CHANGED && !isChangedByPlan) {
             return; // the rule WORSE covers this stream
+        }
+        if (trace.owners().mayStayUnavailable(stream.id())) {
+            return;
         }
         if (stream.leader() == null) {
             report(ViolationCause.STREAM_NOT_WRITABLE, stream.id(), stream.id() + " does not accept writes");
@@ -199,8 +205,7 @@ final class EndStateCheck extends SafetyCheck {
         long availableServers = reachable.stream()
                 .filter(s -> end.meta().peers().contains(s) && roleOf(s) != Role.ARBITER)
                 .count();
-        if (hasPeerThatMayStayDown
-                || availableServers < stream.replicas()
+        if (hasPeerThatMayStayDown || trace.owners().mayStayUnderReplicated(stream.id()) || availableServers < stream.replicas()
                 || hasUnsatisfiablePlacement(stream)
                 || (!isChangedByPlan && catchesUpByItself(stream))) {
             return;

@@ -149,6 +149,11 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
     }
 
     @Override
+    public ExpectedEndState rebalance(Scenario.Rebalance rebalance) {
+        return expectPeers(ServerGoal.RUNS).endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.CHANGED, Expectation.CHANGING);
+    }
+
+    @Override
     public ExpectedEndState refill(Scenario.Refill refill) {
         return expectPeers(ServerGoal.RUNS).endState(NO_STANDBY, FullyReplicated.ALL, Expectation.FULLY_CONVERGED);
     }

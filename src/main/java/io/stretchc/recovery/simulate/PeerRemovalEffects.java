@@ -40,7 +40,7 @@ record PeerRemovalEffects(World world) {
     }
 
     /**
-     * Returns a stream after the removal of one of its peers. Without a quorum, it may never accept another update
+     * Returns a stream after the removal of one of its peers. Without a quorum and without a server to take the peer's place, it may never accept another update
      * (400/10124, 2.10.27), so a plan must not count on one. With no replica left, it gets empty peers in place of the
      * removed ones, as far as servers match; with a quorum of those, it elects a leader and accepts writes (2.9.10,
      * 2.10.27). If no server matches, it stays as it is.
@@ -60,7 +60,15 @@ record PeerRemovalEffects(World world) {
         if (stream.replicasWithData(world.reachableServers()).isEmpty()) {
             return replacePeer(after, stream, removed).orElse(stream);
         }
-        return stream.withPeers(stream.peers(), null, PeerChange.STUCK);
+        return replacePeer(after, stream, removed).orElseGet(() -> withoutSuccessor(stream, removed));
+    }
+
+    /** Only a meta leader that has a replica of the stream drops the peer. Any other leaves it listed (2.10.27). */
+    private StreamGroup withoutSuccessor(StreamGroup stream, ServerName removed) {
+        ServerName metaLeader = world.meta().leader();
+        return metaLeader != null && stream.peers().containsKey(metaLeader)
+                ? stream.withoutPeer(removed, PeerChange.STUCK)
+                : stream.withPeers(stream.peers(), null, PeerChange.STUCK);
     }
 
     /** Gives the place of the removed peer to a matching server; empty if one is needed and none matches. */

@@ -38,6 +38,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
             world.streams().values().forEach(s -> checkEviction(s, leaving, world));
             world.streams().values().forEach(s -> checkDataHolderStays(s, leaving, world, action));
             world.streams().values().forEach(s -> checkStreamDoesNotReturnEmpty(s, leaving));
+            world.streams().values().forEach(s -> checkEmptyPeersGetNoQuorum(s, leaving));
         }
         StreamGroup stream = world.stream(action.stream());
         ServerName replaced = world.nameOf(action.removedStreamPeer());
@@ -140,6 +141,21 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                     before.id(),
                     "the removal of " + server + " brings " + before.id()
                             + " back empty, and it accepts writes before the plan recreates it");
+        }
+    }
+
+    /** Up to 2.14, the servers that replace removed peers vote at once, and can outvote the one with the messages. */
+    private void checkEmptyPeersGetNoQuorum(StreamGroup before, ServerName server) {
+        World after = after();
+        StreamGroup stream = after.stream(before.id());
+        SortedSet<ServerName> reachable = after.reachableServers();
+        if (stream != null
+                && after.generation() != Generation.RESCUE
+                && findFullestReplica(stream, reachable).filter(replica -> replica.lastSequence() > 0).isPresent()
+                && stream.canElectEmptyLeader(reachable)
+                && !before.canElectEmptyLeader(before().reachableServers())) {
+            reportOnce(ViolationCause.EMPTY_LEADER_POSSIBLE, stream.id(),
+                    "after the removal of " + server + ", the empty peers of " + stream.id() + " can elect a leader that has none of its messages");
         }
     }
 

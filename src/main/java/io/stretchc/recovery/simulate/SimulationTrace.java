@@ -20,12 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 record SimulationTrace(
         ExpectedEndState expected,
+        OwnerScope owners,
         List<Step> steps,
         List<Action> actions,
         SortedMap<StreamId, LossEntry> losses,
         List<World> worlds,
         @Nullable Violation failure) {
-    static SimulationTrace simulate(World start, List<Step> steps, List<LossEntry> losses, ExpectedEndState expected) {
+    static SimulationTrace simulate(World start, List<Step> steps, List<LossEntry> losses, ExpectedEndState expected, OwnerScope owners) {
         List<Action> actions = steps.stream().map(Step::action).toList();
         var entries = new TreeMap<StreamId, LossEntry>();
         losses.forEach(e -> entries.put(e.id(), e));
@@ -41,7 +42,7 @@ record SimulationTrace(
                         step, outcome.cause().orElseThrow(), actions.get(step).stream(), outcome.reason());
             }
         }
-        return new SimulationTrace(expected, steps, actions, entries, worlds, failure);
+        return new SimulationTrace(expected, owners, steps, actions, entries, worlds, failure);
     }
 
     World start() {

@@ -39,18 +39,18 @@ public final class Simulator {
         // Messages that a lowered limit deletes are not lost replicas, and do not excuse giving one up.
         List<LossEntry> losses =
                 plan.losses().stream().filter(loss -> loss.deleted() == null).toList();
-        return prove(start, plan.steps(), losses, plan.scenario());
+        return prove(start, plan.steps(), losses, plan.scenario(), OwnerScope.of(plan));
     }
 
-    static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario) {
+    static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario, OwnerScope owners) {
         ExpectedEndState expected = ExpectedEndStates.of(start, scenario);
         // Servers that are to become peers again were removed. The plan must not rely on that being forgotten.
         List<ServerName> expectedPeers = expected.servers().keySet().stream()
                 .filter(server -> expected.servers().get(server) == ExpectedEndState.ServerGoal.RUNS)
                 .toList();
         var violations = new ArrayList<Violation>();
-        for (StreamBatch batch : StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses)) {
-            SimulationTrace trace = SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected);
+        for (StreamBatch batch : StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses, owners)) {
+            SimulationTrace trace = SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected, owners);
             for (Violation violation : findViolations(trace)) {
                 violations.add(violation.atStep(batch.indexInPlan(violation.step(), plan)));
             }

@@ -38,6 +38,7 @@ final class StepOrderCheck extends SafetyCheck {
             checkAttestation(action(), before());
             checkLeaderWasMovedAway(action(), before());
             checkAwaitedReplicas(action());
+            checkCredentials(action());
             checkRemovalIsIntended(action(), before());
         }
         checkOneChangeAtATime();
@@ -214,6 +215,12 @@ final class StepOrderCheck extends SafetyCheck {
                     ViolationCause.REMOVES_STAYING_SERVER,
                     action.describe() + " removes a server that must stay a peer");
         }
+    }
+
+    private void checkCredentials(Action action) {
+        action.requiredAccount()
+                .filter(trace.owners().accountsWithoutCredentials()::contains)
+                .ifPresent(account -> report(ViolationCause.CREDENTIALS_MISSING, action.describe() + " needs the credentials of account " + account));
     }
 
     private void checkAwaitedReplicas(Action action) {

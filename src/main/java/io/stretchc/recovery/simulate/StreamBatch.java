@@ -43,8 +43,8 @@ record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<Lo
             @Nullable Condition condition) {}
 
     /** Splits a plan into batches. There is at least one, even without streams. */
-    static List<StreamBatch> partition(World start, List<Step> plan, List<LossEntry> losses) {
-        return toBatches(start, plan, losses, findRepresentatives(start, plan, losses));
+    static List<StreamBatch> partition(World start, List<Step> plan, List<LossEntry> losses, OwnerScope owners) {
+        return toBatches(start, plan, losses, findRepresentatives(start, plan, losses, owners));
     }
 
     /** Returns the index in the full plan of a step of this batch; the size of the plan for the end state. */
@@ -52,14 +52,15 @@ record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<Lo
         return step < indices.size() ? indices.get(step) : plan.size();
     }
 
-    private static List<StreamId> findRepresentatives(World start, List<Step> plan, List<LossEntry> losses) {
+    private static List<StreamId> findRepresentatives(World start, List<Step> plan, List<LossEntry> losses, OwnerScope owners) {
         Map<StreamId, List<PlanElement>> elements = collectPlanElements(plan);
         Map<StreamId, LossEntry> lossEntries = new HashMap<>();
         losses.forEach(entry -> lossEntries.put(entry.id(), entry));
         var representatives = new TreeSet<StreamId>();
         var knownKeys = new HashSet<List<Object>>();
         start.streams().forEach((id, stream) -> {
-            if (knownKeys.add(equivalenceKey(stream, lossEntries.get(id), elements.getOrDefault(id, List.of())))) {
+            List<Object> key = equivalenceKey(stream, lossEntries.get(id), elements.getOrDefault(id, List.of()));
+            if (knownKeys.add(List.of(key, owners.equivalenceKey(id)))) {
                 representatives.add(id);
             }
         });

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.simulate;
 
+import java.util.stream.Stream;
+import io.stretchc.recovery.steps.MoveReplica;
+import java.util.Collections;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
@@ -161,9 +164,39 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                 .withAddedPeers(List.of(added.get()), PeerChange.REPLACING)));
     }
 
+    /**
+     * {@code ACCOUNT.STREAM.MOVE}. The old peer stays until the new one has caught up, so no state in between has
+     * fewer replicas, and the world gets the final one at once. Without a server that has the tags of the placement and
+     * of the request, the answer is 400/10005 and nothing changes (2.9.25 to 2.15.4).
+     */
+    Outcome moveReplica(MoveReplica move) {
+        List<ServerName> sources = move.sources().stream().filter(stream.peers()::containsKey).toList();
+        if (sources.size() <= move.remaining()) {
+            return new AlreadyDone(world);
+        }
+        if (world.meta().leader() == null) {
+            return refused(ViolationCause.NO_META_LEADER, "the meta group has no leader, so the move fails (503/10008)");
+        }
+        boolean hasAllPeers = stream.peers().size() == stream.replicas() && reachable.containsAll(stream.peers().keySet());
+        if (!hasAllPeers || stream.change() == PeerChange.STUCK) {
+            return stuck(ViolationCause.STREAM_STUCK, stream.id() + " lacks a peer or is still moving, so no replica can move");
+        }
+        ServerName source = sources.get(0);
+        StreamGroup without = stream.withoutPeer(source, stream.change());
+        List<String> tags = Stream.concat(stream.tags().stream(), move.tags().stream()).toList();
+        Optional<ServerName> added = world.chooseAdditionalPeer(without.peers().keySet(), source, tags);
+        if (added.isEmpty()) {
+            return refused(ViolationCause.NO_SUITABLE_PEERS, "no other server has the tags " + tags + " for a replica of " + stream.id() + " (400/10005)");
+        }
+        var peers = new TreeMap<>(without.peers());
+        peers.put(added.get(), Collections.max(stream.peers().values()));
+        return new Done(world.with(without.withPeers(peers, without.leader(), stream.change())));
+    }
+
     /** Waits for a leader and enough current replicas. The peers that a move has replaced leave. */
     Outcome await(int replicas) {
-        if (stream.change() == PeerChange.STUCK) {
+        boolean awaitsOnlyPresentPeers = replicas > 0 && replicas < stream.replicas() && stream.leader() != null;
+        if (stream.change() == PeerChange.STUCK && !awaitsOnlyPresentPeers) {
             return stuck(ViolationCause.STREAM_STUCK, stream.id() + " is stuck, and accepts no more updates");
         }
         if (!stream.canElectLeader(reachable)) {
@@ -199,7 +232,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                     stream.id() + " has " + currentReplicas + " of " + replicas
                             + " replicas, and no other server matches " + stream.tags());
         }
-        StreamGroup filled = stream.withPeers(peers, stream.leader(), PeerChange.NONE);
+        StreamGroup filled = stream.withPeers(peers, stream.leader(), stream.change() == PeerChange.STUCK ? PeerChange.STUCK : PeerChange.NONE);
         return filled.equals(stream) ? new AlreadyDone(world) : new Done(world.with(filled));
     }
 

@@ -28,6 +28,9 @@ public enum ViolationCause {
     RESCUE_REJECTED(SafetyRule.WORKS),
     /** None of the preferred servers can become the leader. */
     NO_PREFERRED_LEADER(SafetyRule.WORKS),
+    /** The step needs the credentials of an account for which the plan has none. */
+    CREDENTIALS_MISSING(SafetyRule.WORKS),
+
     /** The stream does not exist. */
     STREAM_MISSING(SafetyRule.WORKS),
     /** The stream has no leader, or too few replicas for the request. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import java.util.OptionalInt;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
@@ -93,6 +94,18 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
     /** Returns the stream that the action concerns, or null if it concerns servers or the entire cluster. */
     default @Nullable StreamId stream() {
         return null;
+    }
+
+    /** Returns the account whose own credentials the action needs; empty if those of the system account are enough. */
+    default Optional<String> requiredAccount() {
+        return is(Trait.WAITS) || is(Trait.USES_SYSTEM_ACCOUNT)
+                ? Optional.empty()
+                : Optional.ofNullable(stream()).map(StreamId::account);
+    }
+
+    /** Returns the number of replicas that the action gives its stream; empty if it keeps their number. */
+    default OptionalInt configuredReplicas() {
+        return OptionalInt.empty();
     }
 
     /** Returns the mirrors and sourcing streams whose leaders the action replaces. */
@@ -329,6 +342,10 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         R moveStreamLeader(MoveStreamLeader action);
 
         R removeStreamPeer(RemoveStreamPeer action);
+
+        R moveReplica(MoveReplica action);
+
+        R moveConsumerLeaders(MoveConsumerLeaders action);
 
         R resumeSourcing(ResumeSourcing action);
 

@@ -177,6 +177,12 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
 
         R streamNotOnServers(StreamCondition.StreamNotOnServers condition);
 
+        R newPeersFilled(StreamCondition.NewPeersFilled condition);
+
+        R replicasLeaving(StreamCondition.ReplicasLeaving condition);
+
+        R consumerLeadersAmong(StreamCondition.ConsumerLeadersAmong condition);
+
         R streamLeaderAmong(StreamCondition.StreamLeaderAmong condition);
 
         R streamWithoutPeer(StreamCondition.StreamWithoutPeer condition);

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import java.util.OptionalInt;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
@@ -28,7 +29,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An action that changes one stream or waits for it. */
-public sealed interface StreamAction extends Action {
+public sealed interface StreamAction extends Action
+        permits StreamAction.MoveStream,
+                StreamAction.ScaleStream,
+                StreamAction.CreateStream,
+                StreamAction.EditStream,
+                StreamAction.AwaitStream,
+                StreamAction.RecreateStream,
+                StreamAction.RestoreStream,
+                StreamAction.MoveStreamLeader,
+                StreamAction.RemoveStreamPeer,
+                StreamAction.ResumeSourcing,
+                MoveReplica,
+                MoveConsumerLeaders {
     @Override
     StreamId stream();
 
@@ -95,6 +108,11 @@ public sealed interface StreamAction extends Action {
         }
 
         @Override
+        public OptionalInt configuredReplicas() {
+            return OptionalInt.of(replicas);
+        }
+
+        @Override
         public Set<Trait> traits() {
             return EnumSet.of(
                     CHANGES_REPLICAS, KEEPS_LEADER, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
@@ -126,6 +144,11 @@ public sealed interface StreamAction extends Action {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.createStream(this);
+        }
+
+        @Override
+        public OptionalInt configuredReplicas() {
+            return OptionalInt.of(replicas);
         }
 
         @Override
@@ -338,6 +361,11 @@ public sealed interface StreamAction extends Action {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.restoreStream(this);
+        }
+
+        @Override
+        public OptionalInt configuredReplicas() {
+            return OptionalInt.of(replicas);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.release.Quorum;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -240,11 +242,7 @@ public sealed interface StreamCondition extends Condition {
                     && reachable.stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence));
         }
 
-        private static boolean mayRunJetStream(ClusterSnapshot snapshot, Member member) {
-            return snapshot.ownClusterServers().stream()
-                    .anyMatch(
-                            server -> server.peer().equals(member.peer()) && server.jetstream() != JetStream.DISABLED);
-        }
+        
 
         @Override
         public String describe() {
@@ -260,6 +258,40 @@ public sealed interface StreamCondition extends Condition {
         @Override
         public Object equivalenceKey(LongUnaryOperator rank) {
             return List.of(StreamCurrent.class, reachableReplicas, rank.applyAsLong(lastSequence));
+        }
+
+        @Override
+        public boolean isAboutHealth() {
+            return true;
+        }
+    }
+
+    /**
+     * No reachable peer of the stream lacks messages up to the sequence, or too few are reachable to elect a leader.
+     * One more empty peer then cannot give empty peers a quorum of their own.
+     */
+    @JsonTypeName("new_peers_filled")
+    record NewPeersFilled(StreamId stream, @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            long reachable = state.members().stream().filter(member -> mayRunJetStream(snapshot, member)).count();
+            return reachable < Quorum.of(state.config().replicas())
+                    || new StreamCurrent(stream, 1, lastSequence).holds(snapshot, state);
+        }
+
+        @Override
+        public String describe() {
+            return Messages.format("the reachable replicas of stream `%s` are current%s, or have no quorum yet", stream.path(), describeSequence(lastSequence));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.newPeersFilled(this);
+        }
+
+        @Override
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(NewPeersFilled.class, rank.applyAsLong(lastSequence));
         }
 
         @Override
@@ -297,6 +329,77 @@ public sealed interface StreamCondition extends Condition {
         @Override
         public boolean isEmpty() {
             return servers.isEmpty();
+        }
+    }
+
+    /**
+     * At most this many peers of the stream are on the servers, or the stream has an extra peer because it is moving.
+     * Together with {@link StreamFullyReplicated}, which rules out the extra peer, it shows that a move has ended.
+     */
+    @JsonTypeName("replicas_leaving")
+    record ReplicasLeaving(
+            StreamId stream,
+            @JsonProperty("servers") List<ServerName> servers,
+            @JsonProperty("remaining") @Stored(optional = true) int remaining)
+            implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            boolean isMoving = state.members().size() > state.config().replicas();
+            return isMoving || (!state.members().isEmpty() && servers.stream().filter(state::hasMember).count() <= remaining);
+        }
+
+        @Override
+        public String describe() {
+            String count = remaining == 0 ? "no replica" : "at most " + Messages.formatCount(remaining, "replica");
+            return Messages.format("stream `%s` has %s on %s, or is being moved", stream.path(), count, servers);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.replicasLeaving(this);
+        }
+
+        @Override
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(ReplicasLeaving.class, servers, remaining);
+        }
+    }
+
+    /** One of the servers leads each durable consumer of the stream that has a replica on one of them. */
+    @JsonTypeName("consumers_led")
+    record ConsumerLeadersAmong(StreamId stream, @JsonProperty("servers") List<ServerName> servers)
+            implements StreamCondition {
+        @Override
+        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+            return findLedElsewhere(state).isEmpty();
+        }
+
+        /** Returns the consumers that violate the condition, including those that are electing a leader. */
+        public List<ConsumerState> findLedElsewhere(StreamState state) {
+            return state.consumers().stream()
+                    .filter(consumer -> consumer.durable() && consumer.members().stream().anyMatch(peer -> peer.isAnyOf(servers)))
+                    .filter(consumer -> consumer.now() == null || !servers.contains(consumer.now().leader()))
+                    .toList();
+        }
+
+        @Override
+        public String describe() {
+            return Messages.format("the consumers of stream `%s` have their leaders on %s", stream.path(), servers);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.consumerLeadersAmong(this);
+        }
+
+        @Override
+        public Object equivalenceKey(LongUnaryOperator rank) {
+            return List.of(ConsumerLeadersAmong.class, servers);
+        }
+
+        @Override
+        public boolean isAboutHealth() {
+            return true;
         }
     }
 
@@ -378,4 +481,6 @@ public sealed interface StreamCondition extends Condition {
     private static String describeSequence(long lastSequence) {
         return lastSequence == 0 ? "" : " at sequence " + lastSequence + " or later";
     }
+
+private static boolean mayRunJetStream(ClusterSnapshot snapshot, Member member) { return snapshot.ownClusterServers().stream() .anyMatch( server -> server.peer().equals(member.peer()) && server.jetstream() != JetStream.DISABLED); }
 }

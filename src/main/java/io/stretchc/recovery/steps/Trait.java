@@ -42,6 +42,12 @@ public enum Trait {
     RECREATES_STREAM,
     /** The stream gets other replicas, which must catch up before the next change. */
     CHANGES_REPLICAS,
+    /** The action changes its stream through the system account, and needs no credentials for the stream's own. */
+    USES_SYSTEM_ACCOUNT,
+
+    /** The action only spreads replicas or leaders more evenly. No other step depends on it. */
+    ONLY_REBALANCES,
+
     /** The stream exists after the action, whether or not it existed before. */
     CREATES_STREAM,
     /** The server is stopped before the action and runs after it. */

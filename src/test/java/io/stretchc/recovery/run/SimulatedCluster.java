@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.MoveReplica;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -93,6 +94,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     private static final String STREAM_INFO_PREFIX = "$JS.API.STREAM.INFO.";
     private static final Pattern ERROR_CODE = Pattern.compile("\\((\\d{3})/(\\d+)\\)");
     private static final Pattern RELOAD_SUBJECT = Pattern.compile("\\$SYS\\.REQ\\.SERVER\\.(.+)\\.RELOAD");
+    private static final Pattern MOVE_SUBJECT = Pattern.compile("\\$JS\\.API\\.ACCOUNT\\.STREAM\\.MOVE\\.(.+)\\..+");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public final List<Entry> journal = new ArrayList<>();
@@ -860,6 +862,12 @@ public final class SimulatedCluster implements Cluster, Clock {
             if (subject.equals("$JS.API.META.LEADER.STEPDOWN")) {
                 return reply(applyEffects(new MoveMetaLeader(chooseNextLeader(
                         json, world.meta().leader(), world.meta().peersWithLog()))));
+            }
+            Matcher move = MOVE_SUBJECT.matcher(subject);
+            if (move.matches()) {
+                List<String> tags = StreamSupport.stream(json.path("tags").spliterator(), false).map(JsonNode::asText).toList();
+                var source = new ServerName(json.path("server").asText());
+                return reply(applyEffects(new MoveReplica(new StreamId(move.group(1), name), List.of(source), 0, tags)));
             }
             StreamGroup existing = world.streams().get(stream);
             if (subject.startsWith("$JS.API.STREAM.UPDATE.") && json.has(EDITED_SETTING)) {

@@ -52,7 +52,7 @@ public final class BarePlans {
 
     private static Proof proveWithoutEffectRule(
             World start, List<Action> plan, List<LossEntry> losses, Scenario scenario) {
-        Proof proof = Simulator.prove(start, steps(plan), losses, scenario);
+        Proof proof = Simulator.prove(start, steps(plan), losses, scenario, OwnerScope.NONE);
         return new Proof(
                 proof.violations().stream()
                         .filter(v -> v.rule() != SafetyRule.EFFECT)

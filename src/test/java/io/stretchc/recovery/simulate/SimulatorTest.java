@@ -100,7 +100,7 @@ class SimulatorTest {
 
         assertThat(proof.violations()).isEmpty();
         assertThat(proof.prefixes()).isGreaterThan(20_000);
-        assertThat(StreamBatch.partition(world, BarePlans.steps(plan), List.of()))
+        assertThat(StreamBatch.partition(world, BarePlans.steps(plan), List.of(), OwnerScope.NONE))
                 .singleElement()
                 .satisfies(s -> assertThat(s.start().streams()).hasSize(3));
     }
@@ -115,7 +115,7 @@ class SimulatorTest {
         World world = worlds.lose("us").world();
         List<Step> plan = BarePlans.steps(ReferencePlans.recover(world, US).orElseThrow());
 
-        List<StreamBatch> parts = StreamBatch.partition(world, plan, ReferencePlans.losses(world));
+        List<StreamBatch> parts = StreamBatch.partition(world, plan, ReferencePlans.losses(world), OwnerScope.NONE);
 
         assertThat(parts)
                 .hasSize(4)

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.context.AccountLimits;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
@@ -69,6 +71,7 @@ public abstract class AbstractScenarioPlanner {
     protected final PlanFindings findings = new PlanFindings();
     protected final PlanBuilder steps;
     protected final StreamMoves moves;
+    protected final AccountLimits limits;
 
     private final Scenario scenario;
 
@@ -79,6 +82,7 @@ public abstract class AbstractScenarioPlanner {
         placements = new PlacementSearch(context, finalHostTags);
         steps = new PlanBuilder(context);
         moves = new StreamMoves(context, steps, placements);
+        limits = new AccountLimits(context);
     }
 
     /** Runs the planner. Call it once. */
@@ -126,8 +130,14 @@ public abstract class AbstractScenarioPlanner {
 
     /** Adds restarts, during which streams with two replicas have a third, because they need both to accept writes. */
     protected final void withThirdReplicas(Runnable addRestarts) {
-        List<StreamAssessment> twoReplicaStreams =
-                context.streams(stream -> stream.replicas() == 2).toList();
+        List<StreamAssessment> twoReplicaStreams = context.streams(stream -> stream.replicas() == 2 && canScale(stream, 3)).toList();
+        Set<StreamAssessment> scaled = Set.copyOf(twoReplicaStreams);
+        List<String> interrupted = context.streamPaths(stream -> stream.replicas() == 2 && !scaled.contains(stream));
+        if (!interrupted.isEmpty()) {
+            findings.warn(WarningKind.STREAM_INTERRUPTED, """
+                    %s [has|have] two replicas, and will reject writes for a few seconds while either server
+                    restarts. A temporary third replica needs the account's credentials, and limits that allow it.""", interrupted);
+        }
         for (StreamAssessment stream : twoReplicaStreams) {
             moves.scale(
                     stream,
@@ -141,6 +151,11 @@ public abstract class AbstractScenarioPlanner {
                 moves.scale(stream, 2, "Restores the original number of replicas.");
             }
         }
+    }
+
+    /** Returns whether the plan can give a stream this many replicas. If so, they count against its account's limits. */
+    protected final boolean canScale(StreamAssessment stream, int replicas) {
+        return context.hasCredentialsFor(stream.id()) && limits.reserveScaling(stream.state(), replicas).isEmpty();
     }
 
     /** Waits until each of these streams is fully replicated. */
@@ -222,8 +237,15 @@ public abstract class AbstractScenarioPlanner {
                 peersChange ? placements.candidates(projected.effectiveTags(stream)) : stream.peers();
         List<ServerName> preferred = placements.inPreferredSite(stream.state(), possiblePeers);
         ServerName leader = stream.leader();
-        if (leader == null || !preferred.contains(leader) || projected.mayHaveNewLeader(stream)) {
+        if (leader != null && preferred.contains(leader) && !projected.mayHaveNewLeader(stream)) {
+            return;
+        }
+        if (context.hasCredentialsFor(stream.id())) {
             moveLeaderIfPossible(stream.id(), preferred, possiblePeers, projected.replicas(stream));
+        } else if (!preferred.isEmpty() && preferred.size() < possiblePeers.size() && context.declarationOf(stream).isPresent()) {
+            findings.leaveToOwner(stream.id(), OwnerTask.State.MISPLACED,
+                    "Moving a leader needs the account's credentials. Repeat the command until the leader is in its preferred site.",
+                    List.of(new OwnerCommands(context, stream).stepDown()));
         }
     }
 
@@ -249,8 +271,9 @@ public abstract class AbstractScenarioPlanner {
         boolean onlyEditsStreams = onlyEditsStreams();
         if (allLeaders) {
             awaitStreams(
-                    context.streams(stream -> !projected.isInvolved(stream) && stream.hasStuckConsumer(context)),
+                    context.streams(stream -> !projected.isInvolved(stream) && stream.hasStuckConsumer(context) && context.hasCredentialsFor(stream.id())),
                     "A consumer of this stream is under-replicated, or has a quorum but no leader.");
+            new PlanAccounts(context, findings).leaveMisplacedStreams(placements);
         }
         for (StreamAssessment stream : context.streams()) {
             boolean inScope = projected.isInvolved(stream) || (allLeaders && !stream.isDegraded());

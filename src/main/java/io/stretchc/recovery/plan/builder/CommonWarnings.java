@@ -38,6 +38,20 @@ final class CommonWarnings {
             warnAboutServersOfConnectedClusters();
         }
         warnAboutObservationGaps(Lists.concat(context.allNamesInSite(), expectedToBeDown));
+        warnAboutMissingCredentials();
+    }
+
+    private void warnAboutMissingCredentials() {
+        List<String> accounts = context.input().accountsWithoutCredentials().stream().map(context.snapshot()::accountName).sorted().toList();
+        if (accounts.isEmpty()) {
+            return;
+        }
+        String unlisted = context.hasSite() && context.input().earlierSnapshot() == null
+                ? " Streams and consumers there that have no surviving replica cannot be listed. To name them, pass a snapshot from before the loss with `--since`."
+                : "";
+        findings.warn(WarningKind.ACCOUNTS_WITHOUT_CREDENTIALS, """
+                No credentials were found for %s [account|accounts] (%s), so this plan changes streams there
+                only through the system account.%s""", accounts.size(), accounts, unlisted);
     }
 
     private void warnAboutOtherUnreachableServers(Collection<ServerName> expectedToBeDown) {
@@ -82,6 +96,7 @@ final class CommonWarnings {
     private void warnAboutObservationGaps(List<ServerName> expectedToBeDown) {
         List<Gap> gaps = context.snapshot().gaps().stream()
                 .filter(gap -> context.hasMetaLeader() || gap.kind() != Gap.Kind.ACCOUNT)
+                .filter(gap -> gap.account().filter(context.input().accountsWithoutCredentials()::contains).isEmpty())
                 .filter(gap -> expectedToBeDown.stream().noneMatch(gap::isAboutServer))
                 .toList();
         if (gaps.isEmpty()) {

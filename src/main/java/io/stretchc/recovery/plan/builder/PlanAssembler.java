@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.plan.ConsumerLoss;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
@@ -56,6 +57,7 @@ final class PlanAssembler {
     private final StreamSteps streamSteps;
     private final ProjectedState projected;
     private final CopyingStreams copyingStreams;
+    private final EarlierSnapshotLosses earlierLosses;
 
     PlanAssembler(PlanningContext context, Scenario scenario, PlanBuilder builder, PlanFindings findings) {
         this.context = context;
@@ -66,6 +68,7 @@ final class PlanAssembler {
         streamSteps = builder.streams();
         projected = builder.projected();
         copyingStreams = new CopyingStreams(context.snapshot());
+        earlierLosses = new EarlierSnapshotLosses(context, scenario);
     }
 
     PlanResult.Planned assemble(Strategy strategy) {
@@ -80,6 +83,8 @@ final class PlanAssembler {
                 .findFirst()
                 .orElse(null);
         List<PlanWarning> warnings = collectWarnings(consumerLosses);
+        List<LossEntry> losses = buildLossReport();
+        List<ConsumerLoss> consumers = consumerLosses.find();
         var plan = new Plan(
                 scenario,
                 context.cluster().name(),
@@ -87,11 +92,12 @@ final class PlanAssembler {
                 context.input().source(),
                 context.input().fingerprint(),
                 strategy,
-                buildLossReport(),
-                consumerLosses.find(),
+                losses,
+                Lists.concat(consumers, earlierLosses.findConsumers(consumers)),
                 pointOfNoReturn,
                 warnings.stream().map(PlanWarning::text).toList(),
-                steps);
+                steps,
+                new PlanAccounts(context, findings).collect(steps, losses));
         return new PlanResult.Planned(plan, warnings);
     }
 
@@ -105,7 +111,7 @@ final class PlanAssembler {
         var lastWaitByOrigin = new HashMap<StreamId, Step>();
         for (Step step : sequence.steps()) {
             StreamId stream = step.action().stream();
-            if (stream != null && step.action().is(WAITS) && projected.isMovedOrScaled(stream)) {
+            if (stream != null && step.action().is(WAITS) && projected.isMovedOrScaled(stream) && context.hasCredentialsFor(stream)) {
                 lastWaitByOrigin.put(stream, step);
             }
         }
@@ -191,6 +197,8 @@ final class PlanAssembler {
     private List<LossEntry> buildLossReport() {
         var losses = new ArrayList<>(findings.losses());
         losses.addAll(findUnreportedLosses());
+        Set<StreamId> reported = losses.stream().map(LossEntry::id).collect(Collectors.toSet());
+        earlierLosses.findStreams().stream().filter(loss -> !reported.contains(loss.id())).forEach(losses::add);
         boolean isTemporaryFailover = scenario.lost() != null && !scenario.givesUp();
         if (!isTemporaryFailover) {
             losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
@@ -214,7 +222,7 @@ final class PlanAssembler {
             Optional<Replica> orphaned = stream.orphanedReplica();
             if (orphaned.isPresent()) {
                 losses.add(LossReport.forOrphanedReplica(stream, orphaned.get()));
-            } else if (scenario.lost() == null && projected.hasPeerChanges(stream)) {
+            } else if (scenario.lost() == null && projected.hasPeerChanges(stream) && !projected.keepsSites(stream)) {
                 findReducedRedundancy(stream, finalPlacements).ifPresent(losses::add);
             }
         }
@@ -231,7 +239,7 @@ final class PlanAssembler {
         // After scaling, no particular peer is certain to stay.
         List<ServerName> staying = projected.isScaled(stream)
                 ? List.of()
-                : Lists.without(peers, finalPlacements.peersOutside(peers, tags));
+                : Lists.without(Lists.without(peers, finalPlacements.peersOutside(peers, tags)), projected.removedPeers(stream));
         int sitesBefore = spread.countSites(peers);
         int sitesAfter = spread.countSitesInWorstCase(
                 staying, finalPlacements.candidates(tags, staying), replicas - staying.size());
@@ -339,6 +347,7 @@ final class PlanAssembler {
         long bytes = projected.placementChanges().stream()
                 .mapToLong(move -> move.stream().replicas() * move.stream().bytes())
                 .sum();
+        bytes += context.streams().stream().mapToLong(stream -> projected.movedReplicas(stream.id()) * stream.bytes()).sum();
         long gigabytes = bytes / BYTES_PER_GIGABYTE;
         if (gigabytes <= 0) {
             return Optional.empty();

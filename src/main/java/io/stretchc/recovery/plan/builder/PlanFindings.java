@@ -1,5 +1,12 @@
 package io.stretchc.recovery.plan.builder;
 
+import java.util.TreeMap;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Set;
+import io.stretchc.recovery.plan.OwnerTask;
+import java.util.Map;
+import java.util.Comparator;
+import java.util.Collections;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.platform.text.Messages;
@@ -12,11 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a planner tells the operator besides the steps: refusals, warnings and the loss report, in order. */
+/** Collects what a planner tells the operator besides the steps: refusals, warnings, the loss report and tasks for account owners. */
 public final class PlanFindings {
     private final List<Refusal> refusals = new ArrayList<>();
     private final List<PlanWarning> warnings = new ArrayList<>();
     private final List<LossEntry> losses = new ArrayList<>();
+    private final Map<String, List<OwnerTask>> tasksByAccount = new TreeMap<>();
 
     /** Adds a reason why there is no plan, from a template as in {@link Refusal#of}. It does not stop the caller. */
     @FormatMethod
@@ -49,6 +57,22 @@ public final class PlanFindings {
 
     public void addLoss(LossEntry loss) {
         losses.add(loss);
+    }
+
+    /** Leaves a stream to the owner of its account. The reason is the same for all streams with the same cause. */
+    public void leaveToOwner(StreamId stream, OwnerTask.State state, String reason, List<String> commands) {
+        tasksByAccount.computeIfAbsent(stream.account(), account -> new ArrayList<>()).add(new OwnerTask(stream.name(), state, reason, commands));
+    }
+
+    /** Returns the tasks for the owner of an account, the worst first. */
+    List<OwnerTask> tasksOf(String account) {
+        return tasksByAccount.getOrDefault(account, List.of()).stream()
+                .sorted(Comparator.comparing(OwnerTask::state).thenComparing(OwnerTask::stream))
+                .toList();
+    }
+
+    Set<String> accountsWithTasks() {
+        return Collections.unmodifiableSet(tasksByAccount.keySet());
     }
 
     List<Refusal> refusals() {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -36,6 +37,11 @@ public final class ProjectedState {
         private boolean scaledToOne;
         private boolean finishesEarlierMove;
         private final List<ServerName> removedPeers = new ArrayList<>();
+
+        /** The number of replicas that are moved one by one, through the system account. */
+        private int movedReplicas;
+
+        private boolean keepsSites;
     }
 
     private final StreamChanges unchanged = new StreamChanges();
@@ -53,10 +59,34 @@ public final class ProjectedState {
         return changesByStream.containsKey(stream.id());
     }
 
-    /** Returns whether the stream is moved, is scaled or loses a peer. */
+    /** Returns whether the stream is moved, is scaled, or loses or moves a replica. */
     public boolean hasPeerChanges(StreamAssessment stream) {
-        return isMovedOrScaled(stream.id())
-                || !changesOf(stream.id()).removedPeers.isEmpty();
+        return isMovedOrScaled(stream.id()) || !changesOf(stream.id()).removedPeers.isEmpty() || movedReplicas(stream.id()) > 0;
+    }
+
+    /** Returns whether the stream still has the peers of the snapshot. Removing its placement changes none. */
+    public boolean keepsPeers(StreamAssessment stream) {
+        StreamChanges changes = changesOf(stream.id());
+        return changes.effectiveTags == null && changes.replicas == null && changes.removedPeers.isEmpty() && changes.movedReplicas == 0;
+    }
+
+    /** Returns the peers that steps have taken the stream off by name. */
+    List<ServerName> removedPeers(StreamAssessment stream) {
+        return Collections.unmodifiableList(changesOf(stream.id()).removedPeers);
+    }
+
+    /** Returns whether the planner has chosen the sites of the stream's new replicas, so that it spans no fewer. */
+    boolean keepsSites(StreamAssessment stream) {
+        return changesOf(stream.id()).keepsSites;
+    }
+
+    /** Records that the last steps of a stream leave it in no fewer sites than it is in now. */
+    public void recordSitesKept(StreamAssessment stream) {
+        involve(stream).keepsSites = true;
+    }
+
+    int movedReplicas(StreamId stream) {
+        return changesOf(stream).movedReplicas;
     }
 
     boolean isMovedOrScaled(StreamId stream) {
@@ -92,15 +122,15 @@ public final class ProjectedState {
     }
 
     /** Returns the tags that select the stream's servers. They outlast a move to an empty placement. */
-    List<String> effectiveTags(StreamAssessment stream) {
+    public List<String> effectiveTags(StreamAssessment stream) {
         return Objects.requireNonNullElse(changesOf(stream.id()).effectiveTags, stream.tags());
     }
 
-    List<String> configuredTags(StreamAssessment stream) {
+    public List<String> configuredTags(StreamAssessment stream) {
         return Objects.requireNonNullElse(changesOf(stream.id()).configuredTags, stream.tags());
     }
 
-    int replicas(StreamAssessment stream) {
+    public int replicas(StreamAssessment stream) {
         return Objects.requireNonNullElse(changesOf(stream.id()).replicas, stream.replicas());
     }
 
@@ -135,6 +165,14 @@ public final class ProjectedState {
 
     void recordPeerRemoval(StreamAssessment stream, ServerName peer) {
         involve(stream).removedPeers.add(peer);
+    }
+
+    void recordReplicaMove(StreamAssessment stream, MoveReplica move) {
+        StreamChanges changes = involve(stream);
+        changes.movedReplicas++;
+        if (move.remaining() == 0) {
+            changes.removedPeers.addAll(move.sources());
+        }
     }
 
     void recordWaitForEarlierMove(StreamAssessment stream) {

@@ -21,7 +21,7 @@ final class StepTimeouts {
     private static final Duration ELECTION_TIMEOUT = Duration.ofMinutes(3);
 
     /** Up to 2.10, a leader cannot name its successor, so many step-downs may be needed. */
-    private static final Duration LEADER_TRANSFER_TIMEOUT = Duration.ofMinutes(3);
+    static final Duration LEADER_TRANSFER_TIMEOUT = Duration.ofMinutes(3);
 
     /** A step on the host of a server, or one that needs the operator. */
     private static final Duration MANUAL_STEP_TIMEOUT = Duration.ofMinutes(10);

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.context.Lists;
@@ -144,7 +145,7 @@ public final class StreamMoves {
      */
     public void resumeStalledSingleReplica(StreamAssessment stream) {
         int candidates = placements.candidates(stream.tags()).size();
-        if (candidates <= 1) {
+        if (candidates <= 1 || !context.hasCredentialsFor(stream.id())) {
             return;
         }
         scale(
@@ -228,41 +229,32 @@ public final class StreamMoves {
         return peer.name() == null || !context.isReachable(peer.name());
     }
 
-    /**
-     * Takes a stream off reachable servers without changing its placement.
-     *
-     * <ol>
-     *   <li>A stream with fewer than three replicas is scaled up, as far as there are spare servers.
-     *   <li>If it keeps a quorum meanwhile, the peers are replaced one by one. Otherwise its leader moves to a server
-     *       that stays and it is scaled to one replica, because removing the peer of a single replica can discard the
-     *       only data (2.15.1 moves such a stream without its messages).
-     *   <li>It gets its former number of replicas back.
-     * </ol>
-     */
+    /** Takes a stream off reachable servers, one replica at a time. Its configuration does not change. */
     public void drain(StreamAssessment stream, List<ServerName> peersToLeave, String reason) {
-        List<ServerName> candidates = placements.candidates(stream.tags());
-        List<ServerName> spareServers = Lists.without(candidates, stream.holders());
-        int replicas = projected.replicas(stream);
-        int temporaryReplicas = Math.min(FAULT_TOLERANT_REPLICAS, replicas + spareServers.size());
-        if (temporaryReplicas > replicas) {
-            scale(stream, temporaryReplicas, reason + " Replicas are added before any is removed.");
-        }
-        boolean canReplacePeers = replicas >= FAULT_TOLERANT_REPLICAS
-                || (replicas > 1 && peersToLeave.size() == 1 && spareServers.size() > 1);
-        if (canReplacePeers) {
-            replacePeers(
+        for (ServerName peer : peersToLeave) {
+            moveReplica(
                     stream,
-                    peersToLeave.stream().map(Peer::of).toList(),
-                    spareServers,
-                    0,
-                    "not needed: the other replicas have all messages",
+                    new MoveReplica(stream.id(), List.of(peer), 0, localTags(stream)),
                     reason + " Another server with matching tags takes over the replica.");
-        } else {
-            steps.moveLeader(stream.id(), candidates).addWithReason("Scaling down keeps the leader's replica.");
-            scale(stream, 1, peersToLeave, "Only the leader's replica is kept.");
         }
-        if (projected.replicas(stream) != replicas) {
-            scale(stream, replicas, peersToLeave, "Restores the original number of replicas.");
+    }
+
+    /** If no server of this cluster can take a replica, the meta leader moves the stream to a connected cluster. */
+    private List<String> localTags(StreamAssessment stream) {
+        if (!context.sharesMetaGroup()) {
+            return List.of();
         }
+        List<ServerName> taken = Lists.without(stream.peers(), projected.removedPeers(stream));
+        return Lists.without(placements.candidates(stream.tags(), taken), stream.peers()).stream()
+                .skip(projected.movedReplicas(stream.id()))
+                .findFirst()
+                .map(placements::tagsOf)
+                .orElse(List.of());
+    }
+
+    /** Moves one replica through the system account, and waits until the stream is fully replicated again. */
+    public void moveReplica(StreamAssessment stream, MoveReplica move, String reason) {
+        steps.moveReplica(stream, move).addWithReason(reason);
+        steps.awaitReplicaMove(stream, move).addWithReason(AWAIT_REASON);
     }
 }

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.steps.StreamCondition;
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.OriginalPlacement;
@@ -182,6 +185,39 @@ public final class StreamSteps {
                         commands.forStream(stream.id(), "info"));
     }
 
+    /** Starts to move one replica through the system account. The step does not wait until the move has ended. */
+    StepDraft moveReplica(StreamAssessment stream, MoveReplica move) {
+        Condition hasAllReplicas = new StreamCurrent(stream.id(), projected.replicas(stream), stream.lastSequence());
+        projected.recordReplicaMove(stream, move);
+        String[] requests = move.sources().stream()
+                .map(source -> commands.systemRequest(move.subject(), move.payload(source)))
+                .toArray(String[]::new);
+        String choice = requests.length == 1 ? "" : "run only the first command whose server has a replica; ";
+        return draft("shift", move)
+                .requires(new MetaLeaderElected(), hasAllReplicas)
+                .ensures(leaving(move))
+                .disruptive("move the replica back")
+                .manually(choice + "a response without \"error\"; do not repeat the command while the stream is moving", requests);
+    }
+
+    /** Waits until the move of a replica has ended. */
+    StepDraft awaitReplicaMove(StreamAssessment stream, MoveReplica move) {
+        return await(stream, 0).ensures(fullyReplicated(stream), leaving(move));
+    }
+
+    private static Condition leaving(MoveReplica move) {
+        return new StreamCondition.ReplicasLeaving(move.stream(), move.sources(), move.remaining());
+    }
+
+    public StepDraft moveConsumerLeaders(StreamId stream, List<ServerName> candidates) {
+        return draft("lead-consumers", new MoveConsumerLeaders(stream, candidates))
+                .ensures(new StreamCondition.ConsumerLeadersAmong(stream, candidates))
+                .timeout(StepTimeouts.LEADER_TRANSFER_TIMEOUT)
+                .disruptive("move the leaders back")
+                .manually("for each consumer of stream " + Messages.quote(stream.path()) + " with a replica on " + NameLists.joinAlternatives(candidates)
+                        + ", repeat `nats consumer cluster step-down` until it is led there");
+    }
+
     public StepDraft moveLeader(StreamId stream, List<ServerName> candidates) {
         boolean namesSuccessor =
                 ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(context.version()) && candidates.size() == 1;
@@ -232,14 +268,42 @@ public final class StreamSteps {
         return await(stream, 0).ensures(currentExcept(stream, 1));
     }
 
+    /**
+     * Waits until a stream has a leader and this many current replicas. It does not wait for consumers, which only the
+     * credentials of their account could repair.
+     */
+    public StepDraft awaitReplicas(StreamAssessment stream, int replicas, List<ServerName> formerPeers) {
+        return await(stream, replicas, 0)
+                .ensures(new StreamCurrent(stream.id(), replicas, stream.lastSequence()), new StreamNotOnServers(stream.id(), formerPeers));
+    }
+
+    /**
+     * Waits until the servers that took the places of removed peers have the stream's messages.
+     *
+     * @param replicas the number of replicas that the stream has by then, unless the meta leader chose a lost server
+     */
+    public StepDraft awaitNewPeers(StreamAssessment stream, int replicas, List<ServerName> formerPeers) {
+        return await(stream, replicas, 0)
+                .ensures(new StreamCondition.NewPeersFilled(stream.id(), stream.lastSequence()), new StreamNotOnServers(stream.id(), formerPeers));
+    }
+
     private StepDraft await(StreamAssessment stream, int deadPeersLeft) {
+        return await(stream, projected.replicas(stream), deadPeersLeft);
+    }
+
+    private StepDraft await(StreamAssessment stream, int replicas, int deadPeersLeft) {
         projected.recordInvolvement(stream);
-        int replicas = projected.replicas(stream);
         String expectation = describeReplicas(replicas, deadPeersLeft)
                 + (stream.lastSequence() == 0 ? "" : ", last sequence " + stream.lastSequence() + " or later");
         return draft("await", new AwaitStream(stream.id(), replicas, deadPeersLeft))
                 .timeout(ReplicationTimeout.forStreamSize(stream.bytes()))
-                .manually(expectation, commands.forStream(stream.id(), "info"));
+                .manually(expectation, infoCommand(stream.id()));
+    }
+
+    private String infoCommand(StreamId stream) {
+        return context.hasCredentialsFor(stream)
+                ? commands.forStream(stream, "info")
+                : commands.inSystemAccount("server request jetstream --streams", "--account=" + stream.account());
     }
 
     private static String describeReplicas(int replicas, int deadPeers) {
@@ -368,7 +432,7 @@ public final class StreamSteps {
      */
     private List<Condition> involveAndRequireItsData(StreamAssessment stream, @Nullable ServerName leavingPeer) {
         projected.recordInvolvement(stream);
-        if (projected.isMovedOrScaled(stream.id())) {
+        if (projected.isMovedOrScaled(stream.id()) || projected.movedReplicas(stream.id()) > 0) {
             return List.of(fullyReplicated(stream));
         }
         if (projected.finishesEarlierMove(stream)) {

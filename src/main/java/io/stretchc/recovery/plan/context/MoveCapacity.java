@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
+import java.util.Comparator;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.StoreCapacity;
 import io.stretchc.compiler.resolve.StoreCapacity.Shortage;
@@ -61,5 +62,14 @@ public final class MoveCapacity {
                 excessBytes,
                 servers,
                 neededBytes));
+    }
+
+/** Reserves storage for one more replica of a stream on the server with the most room. */
+    public void reserveOnEmptiest(StreamAssessment stream, List<ServerName> servers) {
+        servers.stream().max(Comparator.comparing(storage::freeBytes)).ifPresent(server -> storage.reserve(server, stream.requiredBytes()));
+    }
+
+    public boolean hasRoom(StreamAssessment stream, ServerName server) {
+        return storage.freeBytes(server) >= stream.requiredBytes();
     }
 }

@@ -92,6 +92,31 @@ public final class PlacementSearch {
                 this::tagsOf);
     }
 
+    /**
+     * Returns the fewest tags that make the meta leader choose one of these hosts for a replica: together with the
+     * placement's tags, they match no other host that could be chosen. Empty if no tags tell them apart.
+     *
+     * @param others the other hosts that could be chosen
+     */
+    public Optional<List<String>> findSelectingTags(Collection<ServerName> wanted, Collection<ServerName> others) {
+        List<String> shared = wanted.stream()
+                .map(server -> Tag.normalizeAll(tagsOf(server)))
+                .reduce((left, right) -> left.stream().filter(right::contains).toList())
+                .orElse(List.of());
+        Stream<List<String>> options = Stream.concat(shared.stream().map(List::of), Stream.of(shared));
+        return Stream.concat(Stream.of(List.<String>of()), options)
+                .filter(tags -> others.stream().noneMatch(other -> Tag.matches(tagsOf(other), tags)))
+                .findFirst();
+    }
+
+    /** Returns every host that can join the staying peers, including those that share a unique tag with each other. */
+    public List<ServerName> possibleNewPeers(List<String> tags, Collection<ServerName> stayingPeers) {
+        String prefix = context.cluster().uniqueTag().prefix();
+        return hostTags.keySet().stream()
+                .filter(host -> !Tag.findCandidates(List.of(host), stayingPeers, tags, prefix, this::tagsOf).isEmpty())
+                .toList();
+    }
+
     public boolean canHold(List<String> tags, int replicas) {
         return candidates(tags).size() >= replicas;
     }
@@ -136,16 +161,24 @@ public final class PlacementSearch {
                 .or(() -> OriginalPlacement.originalTags(stream.state().config().json()));
     }
 
-    /** Returns the tags of a stream's home, or its current tags if the home is unknown. */
+    /**
+     * Returns the tags that a plan gives a stream: those of its home. It keeps its current tags if the home is unknown,
+     * or if there are no credentials to update it.
+     */
     public List<String> homeTags(StreamAssessment stream) {
-        return findHomeTags(stream).orElse(stream.tags());
+        return context.hasCredentialsFor(stream.id()) ? findHomeTags(stream).orElse(stream.tags()) : stream.tags();
+    }
+
+    /** Returns the number of replicas that a plan gives a stream. Without credentials, that is its current number. */
+    public int homeReplicas(StreamAssessment stream) {
+        return context.hasCredentialsFor(stream.id()) ? preferredReplicas(stream) : stream.replicas();
     }
 
     /**
      * Returns the number of replicas that a stream should have: the declared number; else the higher number that an
      * earlier plan recorded, if its home can hold that many; else the current number.
      */
-    public int homeReplicas(StreamAssessment stream) {
+    public int preferredReplicas(StreamAssessment stream) {
         return context.declarationOf(stream)
                 .map(StreamSpec::replicas)
                 .or(() -> findRecordedReplicas(stream))
@@ -154,7 +187,7 @@ public final class PlacementSearch {
 
     private Optional<Integer> findRecordedReplicas(StreamAssessment stream) {
         return OriginalPlacement.originalReplicas(stream.state().config().json())
-                .filter(recorded -> recorded > stream.replicas() && canHold(homeTags(stream), recorded));
+                .filter(recorded -> recorded > stream.replicas() && canHold(findHomeTags(stream).orElse(stream.tags()), recorded));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.REBALANCE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.BRIDGE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS;
@@ -54,7 +55,10 @@ public final class PlanPreconditions {
         /** A change of the topology that restarts no server. */
         CONVERGE,
         CONVERGE_WITH_RESTARTS,
-        EVACUATE
+
+        EVACUATE,
+
+        REBALANCE
     }
 
     private record Check(Supplier<List<Refusal>> findRefusals, Set<Purpose> appliesTo) {}
@@ -186,8 +190,7 @@ public final class PlanPreconditions {
                         UPGRADE,
                         CONVERGE,
                         CONVERGE_WITH_RESTARTS,
-                        EVACUATE),
-                onlyFor(rejoin::checkReplacementsAreDeclared, RESTORE),
+                        EVACUATE, REBALANCE), onlyFor(rejoin::checkReplacementsAreDeclared, RESTORE),
                 onlyFor(rejoin::checkFormerNamesAreDown, RESTORE),
                 exceptFor(rejoin::checkNoStandbysRun, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE, RESTORE, PURGE),
                 onlyFor(rejoin::checkSiteWasNotRemoved, RETURN),

@@ -532,6 +532,11 @@ public final class PlanningContext {
         return streams(filter).map(StreamAssessment::path).toList();
     }
 
+    /** Returns whether the plan may use the credentials of a stream's account. It always has the system account's. */
+    public boolean hasCredentialsFor(StreamId stream) {
+        return !input.accountsWithoutCredentials().contains(stream.account());
+    }
+
     public DeclaredStreamIndex declaredStreams() {
         return declaredStreams;
     }

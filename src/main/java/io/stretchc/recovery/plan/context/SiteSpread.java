@@ -1,5 +1,8 @@
 package io.stretchc.recovery.plan.context;
 
+import java.util.SortedMap;
+import java.util.List;
+import java.util.stream.Collectors;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import java.util.Collection;
@@ -34,6 +37,11 @@ public record SiteSpread(PlanningContext context) {
         return !siteOf(server).isEmpty();
     }
 
+    /** Groups servers by their site, in the order of the sites' names. */
+    public SortedMap<String, List<ServerName>> groupBySite(Collection<ServerName> servers) {
+        return servers.stream().collect(Collectors.groupingBy(this::siteOf, TreeMap::new, Collectors.toList()));
+    }
+
     private Map<String, Integer> countBySite(Collection<ServerName> servers) {
         var counts = new TreeMap<String, Integer>();
         servers.forEach(server -> counts.merge(siteOf(server), 1, Integer::sum));
@@ -41,7 +49,7 @@ public record SiteSpread(PlanningContext context) {
     }
 
     /** Returns the declared site of a server, else the site that its tags name, else an empty string. */
-    private String siteOf(ServerName server) {
+    public String siteOf(ServerName server) {
         String declared = context.declaredSiteOf(server);
         if (!declared.isEmpty()) {
             return declared;

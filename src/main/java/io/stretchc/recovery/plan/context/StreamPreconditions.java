@@ -101,7 +101,7 @@ final class StreamPreconditions {
     /** A stream with two replicas has no leader while one restarts, so a rolling restart gives it a third. */
     List<Refusal> checkTwoReplicaStreamsCanGrow() {
         PlacementSearch placements = PlacementSearch.amongSurvivors(context);
-        return context.streams(stream -> stream.replicas() == 2 && !placements.canHold(stream.tags(), 3))
+        return context.streams(stream -> stream.replicas() == 2 && context.hasCredentialsFor(stream.id()) && !placements.canHold(stream.tags(), 3))
                 .map(stream -> Refusal.of(Reason.NO_THIRD_REPLICA, """
                 Stream `%s` would reject writes during the rolling restart. It has two replicas, and no server
                 is available for a temporary third.

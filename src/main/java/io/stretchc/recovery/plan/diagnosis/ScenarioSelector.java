@@ -232,7 +232,7 @@ public final class ScenarioSelector {
         return isChangePossible()
                 && !isChangeRefusedFor(Set.of(
                         Reason.TOO_FEW_SERVERS,
-                        Reason.INSUFFICIENT_STORAGE,
+                        Reason.INSUFFICIENT_STORAGE, Reason.ACCOUNT_LIMIT,
                         Reason.VERSIONS,
                         Reason.DECLARED_VERSION_OUTDATED));
     }

@@ -292,6 +292,9 @@ public final class HomePlanner extends AbstractScenarioPlanner {
     private void resumeStalledCopies() {
         var copyingStreamsByOrigin = new LinkedHashMap<StreamId, List<String>>();
         for (StreamAssessment stream : selectedStreams) {
+            if (!context.hasCredentialsFor(stream.id())) {
+                continue;
+            }
             List<StreamState> lostOrigins = context.snapshot().disconnectedOrigins(stream.state());
             if (stream.state().members().size() != 1) {
                 lostOrigins.forEach(origin -> copyingStreamsByOrigin

@@ -1,5 +1,10 @@
 package io.stretchc.recovery.plan.failback;
 
+import io.stretchc.recovery.plan.builder.StalledCopies;
+import io.stretchc.recovery.plan.builder.SiteSpreader;
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.builder.OwnerCommands;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
@@ -36,7 +41,8 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>Wait until all final hosts are current members, because the meta leader places replicas only on those.
- *   <li>Move and scale each stream to its home.
+ *   <li>Move and scale each stream to its home, and move its replicas off the standbys.
+ *   <li>Move one replica of each stream that would be confined to one site.
  *   <li>Remove the stand-ins and arbiters, which no stream needs any more.
  *   <li>Move leaders to their preferred sites, and verify the cluster.
  * </ol>
@@ -53,6 +59,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
 
     /** Streams that only stand-ins hold, with the tags to which they move before those are stopped. */
     private final Map<StreamAssessment, List<String>> interimPlacements = new LinkedHashMap<>();
+
+    /** Such streams without credentials, whose replicas move within their placement instead. */
+    private final List<StreamAssessment> streamsLeavingStandIns = new ArrayList<>();
 
     private final List<String> streamsWithoutSurvivor = new ArrayList<>();
     private final List<String> streamsWithTooSmallHome = new ArrayList<>();
@@ -99,6 +108,10 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     }
 
     private void decideInterimPlacement(StreamAssessment stream) {
+        if (!context.hasCredentialsFor(stream.id())) {
+            decideInterimServers(stream);
+            return;
+        }
         Optional<List<String>> interimTags =
                 PlacementSearch.amongSurvivors(context).findDetourTags(stream.tags(), stream.replicas());
         if (interimTags.isEmpty()) {
@@ -120,7 +133,22 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                         "The stream returns to its preferred placement."));
     }
 
+    /** Without credentials, the replicas can only move to survivors within the placement. */
+    private void decideInterimServers(StreamAssessment stream) {
+        if (PlacementSearch.amongSurvivors(context).canHold(stream.tags(), stream.replicas())) {
+            streamsLeavingStandIns.add(stream);
+            return;
+        }
+        findings.addRefusal(Refusal.ofLiteral(Reason.TOO_FEW_SERVERS, """
+                Stream `%s` would lose its messages. Only stand-ins have its replicas, the servers that replace
+                them start empty, and there are no credentials to move it to another placement.
+                Rebuild the site under new names: omit `--same-names`.""", stream.id()));
+    }
+
     private void decideGoal(StreamAssessment stream) {
+        if (!context.hasCredentialsFor(stream.id()) && leaveToOwnerIfIncomplete(stream)) {
+            return;
+        }
         List<String> homeTags = placements.homeTags(stream);
         int candidates = placements.candidates(homeTags).size();
         boolean hasLeavingPeer = !finalHosts().containsAll(stream.peers());
@@ -140,14 +168,38 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         }
         // A failback scales a stream up if its home has the servers for that, but never down.
         int homeReplicas = placements.homeReplicas(stream);
-        int replicas = candidates < homeReplicas ? stream.replicas() : Math.max(homeReplicas, stream.replicas());
+        boolean scalesUp = homeReplicas > stream.replicas() && candidates >= homeReplicas && isAllowedToScale(stream, homeReplicas);
+        int replicas = scalesUp ? homeReplicas : stream.replicas();
         goals.put(stream, new Goal(homeTags, replicas, List.of(), "The stream returns to its preferred placement."));
 
-        // Removing a standby replaces its replicas, but not a stale peer, and it would discard a single replica.
+        // Only an update gives a stream another server in the place of a stale peer.
         boolean isAlreadyAtGoal = Tag.areEquivalent(stream.tags(), homeTags) && replicas == stream.replicas();
-        if (isAlreadyAtGoal && (hasStalePeer || (hasLeavingPeer && replicas == 1))) {
+        if (isAlreadyAtGoal && hasStalePeer && context.hasCredentialsFor(stream.id())) {
             decideDetour(stream, homeTags);
         }
+    }
+
+    private boolean isAllowedToScale(StreamAssessment stream, int replicas) {
+        Optional<String> excess = limits.reserveScaling(stream.state(), replicas);
+        excess.ifPresent(clause -> findings.leaveToOwner(stream.id(), OwnerTask.State.MISPLACED,
+                "The account does not allow its former number of replicas: " + clause + ". Raise its limits first.",
+                List.of(new OwnerCommands(context, stream).scale(replicas))));
+        return excess.isEmpty();
+    }
+
+    /** Returns whether the stream has a stale peer or lacks one. The system account can fix neither up to 2.14. */
+    private boolean leaveToOwnerIfIncomplete(StreamAssessment stream) {
+        var owner = new OwnerCommands(context, stream);
+        List<ServerName> stalePeers = Lists.without(context.filterUnreachable(stream.peers()), finalHosts()).stream().filter(peer -> !context.isMetaMember(peer)).toList();
+        if (!stalePeers.isEmpty() || stream.hasUnnamedPeer()) {
+            owner.leaveStalePeers(findings, stalePeers);
+            return true;
+        }
+        if (stream.peers().size() < stream.replicas() && !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())) {
+            owner.leaveMissingPeers(findings);
+            return true;
+        }
+        return false;
     }
 
     private void decideDetour(StreamAssessment stream, List<String> homeTags) {
@@ -169,8 +221,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
 
     /** Moves the streams that only stand-ins hold to survivors. Call it before any stand-in is stopped. */
     protected final void moveStreamsOffStandIns() {
-        interimPlacements.forEach((stream, tags) -> moves.move(
-                stream, tags, "The only replica is on a stand-in, and the server that replaces it starts empty."));
+        String reason = "The only replica is on a stand-in, and the server that replaces it starts empty.";
+        interimPlacements.forEach((stream, tags) -> moves.move(stream, tags, reason));
+        streamsLeavingStandIns.forEach(stream -> moves.drain(stream, stream.peers(), reason));
     }
 
     /**
@@ -201,10 +254,17 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     /** Adds the steps that the class comment lists, after those that start the returning servers. */
     protected final PlanResult finishFailback(String awaitMembersReason, String strategy, String nothingToDoReason) {
         steps.cluster().awaitCurrentMembers(finalHosts()).addWithReason(awaitMembersReason);
-        goals.forEach(this::moveHome);
+        var spreader = new SiteSpreader(context, placements, moves, steps.projected());
+        goals.forEach((stream, goal) -> {
+            moveHome(stream, goal);
+            restoreSpread(stream, spreader);
+        });
+        streamsLeavingStandIns.forEach(stream -> spreader.spread(stream, Optional.empty()));
         removeServers(returningServers.temporaryServers(context), this::awaitStreamsAfterRemoval);
         addScenarioWarnings();
         addStreamWarnings();
+        spreader.addWarning(findings);
+        new StalledCopies(context).leaveToOwners(findings);
         return finishWithLeadersAndVerification(LeaderScope.ALL, strategy, nothingToDoReason);
     }
 
@@ -223,6 +283,16 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                     .addWithReason(
                             "A replica is missing or lagging. A joining server of the stream's placement takes over a"
                                     + " missing replica.");
+        }
+    }
+
+    private void restoreSpread(StreamAssessment stream, SiteSpreader spreader) {
+        boolean hasKnownPeers = steps.projected().keepsPeers(stream) && stream.peers().size() == stream.replicas();
+        List<ServerName> standbys = Lists.without(stream.peers(), finalHosts());
+        if (!hasKnownPeers) {
+            spreader.spread(stream, Optional.empty());
+        } else if (standbys.stream().allMatch(context::isReachable)) {
+            spreader.spread(stream, spreader.moveOffStandbys(stream, standbys));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.plan.failover;
 
+import java.util.stream.Stream;
+import io.stretchc.recovery.plan.builder.StalledCopies;
+import io.stretchc.recovery.steps.Condition;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -55,11 +58,13 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     private final RecoveryOrder order;
     private final StreamRecoveryDecisions decisions;
+    private final SystemAccountRecovery systemAccountRecovery;
 
     public RecoverPlanner(PlanningContext context, Scenario.Recover scenario) {
         super(context, scenario, context.hostTagsIncludingEvacuated());
         order = RecoveryOrder.of(quorumChoice, context.version());
-        decisions = new StreamRecoveryDecisions(context, placements, findings, order);
+        decisions = new StreamRecoveryDecisions(context, placements, findings, order, limits);
+        systemAccountRecovery = decisions.systemAccountRecovery();
     }
 
     @Override
@@ -79,7 +84,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         return context.hasMetaLeader()
                 && context.metaMembersInSite().isEmpty()
                 && context.runningArbiters().isEmpty()
-                && context.streams().stream().noneMatch(StreamAssessment::isDegraded);
+                && context.streams().stream().noneMatch(stream -> stream.isDegraded() && context.hasCredentialsFor(stream.id()));
     }
 
     /** Without the site and the arbiters, the reachable members must be a majority of the remaining ones. */
@@ -105,7 +110,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         if (isAlreadyRecovered()) {
             return new PlanResult.NothingToDo(Messages.format("""
                 The failover from %s is complete: the meta group has a leader, and no lost server is still a
-                peer.""", context.describeScope()));
+                peer.%s""", context.describeScope(), describeStreamsLeftToOwners()));
         }
         steps.cluster().addSiteLossChecks("permanently down, or fenced so that they cannot restart or reconnect");
         copyLastReplicas();
@@ -117,11 +122,19 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             case MOVES_FIRST -> recoverWithMovesFirst();
         }
         moveLeaders();
+        systemAccountRecovery.addFinalWaits(steps.streams());
         steps.cluster()
                 .verify(context.failureScope())
                 .addWithReason("Runs the checks of `stretchc verify`, except those that need the lost servers.");
         addWarnings();
         return finish(quorumChoice.strategy());
+    }
+
+    private String describeStreamsLeftToOwners() {
+        long degraded = context.streams(StreamAssessment::isDegraded).count();
+        return degraded == 0 ? "" : " " + Messages.format("""
+                %s [stream lacks|streams lack] replicas in accounts without credentials. `stretchc status` lists
+                [it|them].""", degraded);
     }
 
     /** Restores come first, because the stand-ins bring lost streams back empty and writable. */
@@ -204,20 +217,24 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private void awaitReplicasOnStandIns() {
-        context.streams(StreamAssessment::isMoving)
+        updatableStreams(StreamAssessment::isMoving)
                 .forEach(stream -> steps.streams()
                         .awaitEarlierMove(stream)
                         .addWithReason(
                                 "A move that began before the outage resumes, and may end on the stand-ins. Consumers may"
                                         + " then be reset, and redeliver messages."));
         awaitStreams(
-                context.streams(stream -> !stream.isMoving() && stream.hasOnlyMinorityLeft()),
+                updatableStreams(stream -> !stream.isMoving() && stream.hasOnlyMinorityLeft()),
                 "The stand-ins restore the stream's quorum. The step checks the last sequence, because an"
                         + " empty stream also reports as healthy.");
         awaitStreams(
-                context.streams(stream ->
-                        !stream.isMoving() && stream.isDegraded() && stream.hasQuorum() && stream.replicas() > 1),
+                updatableStreams(stream -> !stream.isMoving() && stream.isDegraded() && stream.hasQuorum() && stream.replicas() > 1),
                 "The stand-in starts empty, and must catch up before any stream moves.");
+    }
+
+    /** Returns those of the selected streams that the plan can update and repair. */
+    private Stream<StreamAssessment> updatableStreams(Predicate<StreamAssessment> filter) {
+        return context.streams(filter).filter(stream -> context.hasCredentialsFor(stream.id()) && !systemAccountRecovery.contains(stream));
     }
 
     /** Starts all moves before it waits for any, so that they run in parallel. */
@@ -233,7 +250,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             awaitWithoutLostPeers(stream, "The stream must be fully replicated before the failover continues.");
         }
         awaitStreams(
-                context.streams(this::isCompleteButUnsettled),
+                updatableStreams(this::isCompleteButUnsettled),
                 "The stream is still moving, or has no leader although all its peers are up.");
     }
 
@@ -263,7 +280,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     /** The empty new peers of a moving stream do not vote until its lost peers have left it (2.12.15). */
     private void unblockInterruptedMoves() {
-        context.streams(stream -> stream.isMoving() && !stream.hasOnlyMinorityLeft() && stream.leader() == null)
+        updatableStreams(stream -> stream.isMoving() && !stream.hasOnlyMinorityLeft() && stream.leader() == null)
                 .filter(RecoverPlanner::hasIncompleteReplica)
                 .forEach(stream -> moves.replacePeers(
                         stream,
@@ -318,12 +335,31 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private void removeDeadMembers() {
-        for (ServerName member : context.metaMembersInSite()) {
+        systemAccountRecovery.requiredMetaLeader().ifPresent(this::prepareMetaLeader);
+        List<ServerName> members = context.metaMembersInSite();
+        for (int i = 0; i < members.size(); i++) {
+            if (i > 0) {
+                systemAccountRecovery.addWaitsBetweenRemovals(steps.streams(), members.subList(0, i));
+            }
             steps.cluster()
-                    .removeDeadMember(member, List.of())
-                    .addWithReason(
-                            "A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.");
+                    .removeDeadMember(members.get(i), requireMetaLeader())
+                    .addWithReason("A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.");
         }
+    }
+
+    /** An arbiter that joins the meta group late becomes a peer of streams that lack one, whatever its tags (2.10.27). */
+    private void prepareMetaLeader(ServerName leader) {
+        List<ServerName> arbiters = ServerModel.names(quorumChoice.standbys());
+        if (!arbiters.isEmpty()) {
+            steps.cluster().awaitCurrentMembers(arbiters).addWithReason("An arbiter that joins after a removal could be given replicas.");
+        }
+        steps.cluster()
+                .moveMetaLeader(List.of(leader), "lead-meta-" + leader)
+                .addWithReason("A stream that no server can refill drops its lost peers only if the meta leader has one of its replicas. This server has the most such streams.");
+    }
+
+    private List<Condition> requireMetaLeader() {
+        return systemAccountRecovery.requiredMetaLeader().stream().<Condition>map(leader -> new MetaLeaderAmong(List.of(leader))).toList();
     }
 
     private void removeArbiters() {
@@ -331,9 +367,11 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         if (arbiters.isEmpty()) {
             return;
         }
-        steps.cluster()
-                .moveMetaLeader(context.preferredLeaders(context.survivors()), "lead-meta")
-                .addWithReason("The meta leader must not be on an arbiter that is being removed.");
+        if (systemAccountRecovery.requiredMetaLeader().isEmpty()) {
+            steps.cluster()
+                    .moveMetaLeader(context.preferredLeaders(context.survivors()), "lead-meta")
+                    .addWithReason("The meta leader must not be on an arbiter that is being removed.");
+        }
         for (ServerName arbiter : arbiters) {
             awaitStreamsHeldBy(arbiter);
             boolean wasRemovedEarlier = context.runningArbiters().contains(arbiter) && !context.isReachable(arbiter);
@@ -372,8 +410,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         List<ServerName> preferred = context.preferredLeaders(context.survivors());
         // A stand-in may have won the election. If there are arbiters, the leader has moved before their removal.
         boolean mayLeadElsewhere = order == RecoveryOrder.STAND_INS
-                || (temporaryArbiters().isEmpty()
-                        && preferred.size() < context.survivors().size());
+                || ((temporaryArbiters().isEmpty() || systemAccountRecovery.requiredMetaLeader().isPresent()) && preferred.size() < context.survivors().size());
         if (mayLeadElsewhere && !context.sharesMetaGroup()) {
             steps.cluster()
                     .moveMetaLeader(preferred, "lead-meta")
@@ -384,6 +421,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private void addWarnings() {
         PlacementWarnings.describeManualFailback(context, decisions.moves().keySet())
                 .ifPresent(findings::addWarning);
+        new StalledCopies(context).leaveToOwners(findings);
         addCommonWarnings();
         if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
             findings.addWarning(

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.plan.failover;
 
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.compiler.compile.OriginalPlacement;
@@ -45,9 +48,11 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>With stand-ins, streams regain their peers by themselves. Only those that lost their quorum are moved, and only
- * those with a backup are restored.
+ * those with a backup are restored. A stream that the plan cannot update is left to {@link SystemAccountRecovery}.
  */
 final class StreamRecoveryDecisions {
+    private static final String NEEDS_CREDENTIALS = "Changing it needs the account's credentials.";
+
     /**
      * Too few servers are left for a stream, so it is scaled to its holders and then to all servers that can hold it.
      *
@@ -88,6 +93,8 @@ final class StreamRecoveryDecisions {
     private final PlacementSearch placements;
     private final PlanFindings findings;
     private final RecoveryOrder order;
+    private final AccountLimits limits;
+    private final SystemAccountRecovery systemAccountRecovery;
     private final Map<StreamAssessment, List<String>> moves = new LinkedHashMap<>();
     private final Set<StreamAssessment> streamsRepairedInPlace = new LinkedHashSet<>();
     private final List<ScaleDown> scaleDowns = new ArrayList<>();
@@ -97,7 +104,9 @@ final class StreamRecoveryDecisions {
     private final SortedMap<StreamId, List<ServerName>> blockedStreams = new TreeMap<>();
 
     StreamRecoveryDecisions(
-            PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
+            PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order, AccountLimits limits) {
+        this.limits = limits;
+        this.systemAccountRecovery = new SystemAccountRecovery(context, placements, findings, order);
         this.context = context;
         this.placements = placements;
         this.findings = findings;
@@ -112,6 +121,10 @@ final class StreamRecoveryDecisions {
     /** Returns the streams that keep their placement, in which the meta leader replaces their removed peers. */
     Set<StreamAssessment> streamsRepairedInPlace() {
         return Collections.unmodifiableSet(streamsRepairedInPlace);
+    }
+
+    SystemAccountRecovery systemAccountRecovery() {
+        return systemAccountRecovery;
     }
 
     List<ScaleDown> scaleDowns() {
@@ -138,6 +151,7 @@ final class StreamRecoveryDecisions {
         missing.forEach(spec -> decideWithoutSurvivor(toLostStream(spec)));
         restoreStreamsKnownOnlyFromBackups(missing.stream().map(StreamId::of).collect(Collectors.toSet()));
         refuseIfStreamsAreBlocked();
+        systemAccountRecovery.decide();
     }
 
     /** Refuses once for all blocked streams, because starting the servers resolves all of them. */
@@ -167,7 +181,10 @@ final class StreamRecoveryDecisions {
 
     private void decideWithoutQuorum(StreamAssessment stream) {
         findings.addLoss(LossReport.forPermanentLoss(stream));
-
+        if (!context.hasCredentialsFor(stream.id())) {
+            systemAccountRecovery.add(stream, NEEDS_CREDENTIALS);
+            return;
+        }
         List<ServerName> unreachablePeers = context.unreachableOutsideSite(stream.peers());
         if (order == RecoveryOrder.REMOVALS_FIRST && !unreachablePeers.isEmpty()) {
             blockedStreams.put(stream.id(), unreachablePeers);
@@ -205,6 +222,10 @@ final class StreamRecoveryDecisions {
         findings.addLoss(LossReport.forPermanentLoss(stream));
         boolean isSafeSingleReplica =
                 stream.impact() == LossEntry.Impact.SINGLE_ALIVE && !stream.isMovingToUnfillablePlacement(context);
+        if (!isSafeSingleReplica && !context.hasCredentialsFor(stream.id())) {
+            systemAccountRecovery.add(stream, NEEDS_CREDENTIALS);
+            return;
+        }
         if (order == RecoveryOrder.STAND_INS || isSafeSingleReplica) {
             return;
         }
@@ -252,7 +273,16 @@ final class StreamRecoveryDecisions {
         int replicas = stream.replicas();
         int finalReplicas = Math.min(replicas, possiblePeers.size());
         int holders = stream.holders().size();
-        scaleDowns.add(new ScaleDown(stream, holders == replicas ? holders + 1 : holders, finalReplicas));
+        int interimReplicas = holders == replicas ? holders + 1 : holders;
+        Optional<String> excess = limits.reserveScaling(stream.state(), finalReplicas);
+        if (excess.isEmpty() && order == RecoveryOrder.MOVES_FIRST && interimReplicas != finalReplicas) {
+            excess = limits.reserveScaling(stream.state(), interimReplicas);
+        }
+        if (excess.isPresent()) {
+            systemAccountRecovery.add(stream, "The account does not allow scaling down: " + excess.get() + ". Raise its limits first.");
+            return;
+        }
+        scaleDowns.add(new ScaleDown(stream, interimReplicas, finalReplicas));
         if (finalReplicas < replicas) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
                     || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
@@ -337,8 +367,7 @@ final class StreamRecoveryDecisions {
     private boolean tryRestore(LostStream stream) {
         Backup backup = context.input().backups().get(stream.loss().id());
         Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
-        if (backup == null
-                || tags.isEmpty()
+        if (backup == null || !context.hasCredentialsFor(stream.loss().id()) || tags.isEmpty()
                 || !context.unreachableOutsideSite().isEmpty()) {
             return false;
         }
@@ -366,7 +395,11 @@ final class StreamRecoveryDecisions {
             return;
         }
         Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
-        if (!stream.isDeclared()) {
+        if (!context.hasCredentialsFor(loss.id())) {
+            leaveUnrecovered(stream, "there are no credentials for its account. Its owner must delete it, then create or restore it.");
+            findings.leaveToOwner(loss.id(), OwnerTask.State.UNAVAILABLE, "No replica survives. Delete the stream, then create it again or restore it from a backup.",
+                    List.of(CliCommands.forOwner("rm -f", List.of(), loss.stream())));
+        } else if (!stream.isDeclared()) {
             leaveUnrecovered(stream, "it is not in the topology. Delete it, then restore it from a backup.");
         } else if (tags.isEmpty()) {
             leaveUnrecovered(stream, "too few servers survive. Add servers to its placement.");

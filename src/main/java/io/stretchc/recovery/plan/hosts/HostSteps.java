@@ -232,6 +232,7 @@ public record HostSteps(
                 plan.consumers(),
                 pointOfNoReturn,
                 warnings,
-                List.copyOf(steps));
+                List.copyOf(steps),
+                plan.accounts());
     }
 }

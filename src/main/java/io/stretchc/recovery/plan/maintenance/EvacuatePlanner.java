@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -41,8 +43,11 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
     private final List<ServerName> drainedServers;
     private final List<ServerModel> arbiters = new ArrayList<>();
 
-    /** The streams that leave the drained servers, with their fallback tags; no value if they keep their placement. */
-    private final Map<StreamAssessment, Optional<List<String>>> leavingStreams = new LinkedHashMap<>();
+    /** The streams that move to a fallback, with its tags. */
+    private final Map<StreamAssessment, List<String>> fallbacks = new LinkedHashMap<>();
+
+    /** The streams that keep their placement, with the drained servers that they leave. */
+    private final Map<StreamAssessment, List<ServerName>> leavingReplicas = new LinkedHashMap<>();
 
     /** The streams that keep their replicas, with the candidates for their leader. */
     private final Map<StreamAssessment, List<ServerName>> leaderMoves = new LinkedHashMap<>();
@@ -98,25 +103,44 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 .toList();
         if (stream.replicas() > 2 && stayingHolders.size() >= Quorum.of(stream.replicas())) {
             List<ServerName> preferred = placements.inPreferredSite(stream.state(), stayingHolders);
-            leaderMoves.put(stream, preferred.isEmpty() ? stayingHolders : preferred);
+            // Without credentials, the leader stays. It steps down when its server stops.
+            if (context.hasCredentialsFor(stream.id())) {
+                leaderMoves.put(stream, preferred.isEmpty() ? stayingHolders : preferred);
+            }
+            return;
+        }
+        if (!context.hasCredentialsFor(stream.id())) {
+            decideWithoutCredentials(stream, stayingHolders);
             return;
         }
         // A stream without tags gets a fallback placement anyway, from which a failback learns that it must spread it.
         int spareServers = Lists.without(placements.candidates(stream.tags()), stream.holders())
                 .size();
         if (spareServers >= drainedHolders.size() && !stream.tags().isEmpty()) {
-            leavingStreams.put(stream, Optional.empty());
+            leavingReplicas.put(stream, drainedHolders);
             return;
         }
         Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
         if (fallbackTags.isPresent()) {
-            leavingStreams.put(stream, fallbackTags);
+            fallbacks.put(stream, fallbackTags.get());
         } else {
             findings.refuse(Reason.TOO_FEW_SERVERS, """
                 Stream `%s` cannot move off %s. No placement has %s other [server|servers].
 
                 Drain fewer servers, or add a fallback to its placement.""", stream.id(), drainedHolders, stream.replicas());
         }
+    }
+
+    /** The system account can move replicas only within a placement, so no more of them move than the quorum needs. */
+    private void decideWithoutCredentials(StreamAssessment stream, List<ServerName> stayingHolders) {
+        int needed = Quorum.of(stream.replicas()) - stayingHolders.size();
+        if (placements.candidates(stream.tags(), stayingHolders).size() >= needed) {
+            leavingReplicas.put(stream, drainedHolders(stream).subList(0, needed));
+            return;
+        }
+        findings.leaveToOwner(stream.id(), OwnerTask.State.UNAVAILABLE,
+                "It rejects writes while the drained servers are stopped, because too few other servers match its placement. Changing that needs the account's credentials.",
+                placements.findFallbackTags(stream).map(new OwnerCommands(context, stream)::move).stream().toList());
     }
 
     private List<ServerName> drainedHolders(StreamAssessment stream) {
@@ -128,21 +152,8 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
         joinServers(arbiters, "The arbiter keeps the quorum of the meta group while the drained servers are stopped.");
         drainedServers.forEach(steps.servers()::addCordon);
-        var movedToFallback = new ArrayList<StreamAssessment>();
-        var movedWithinPlacement = new ArrayList<String>();
-        leavingStreams.forEach((stream, fallbackTags) -> {
-            if (fallbackTags.isPresent()) {
-                moves.move(
-                        stream,
-                        fallbackTags.get(),
-                        "The stream would lose its quorum, and too few other servers match its placement.");
-                movedToFallback.add(stream);
-            } else {
-                moves.drain(
-                        stream, drainedHolders(stream), "The stream would be unavailable without the drained servers.");
-                movedWithinPlacement.add(stream.path());
-            }
-        });
+        fallbacks.forEach((stream, tags) -> moves.move(stream, tags, "The stream would lose its quorum, and too few other servers match its placement."));
+        leavingReplicas.forEach((stream, peers) -> moves.drain(stream, peers, "The stream would be unavailable without the drained servers."));
         leaderMoves.forEach((stream, candidates) -> steps.streams()
                 .moveLeader(stream.id(), candidates)
                 .addWithReason("The stream keeps its quorum without the drained servers, so only its leader moves."));
@@ -154,11 +165,12 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 Run `stretchc ok-to-stop` before you stop the servers. After the maintenance, move streams and
                 leaders back with `stretchc plan TOPOLOGY`.""");
         warnAboutArbitersWithoutStandIn();
-        PlacementWarnings.describeManualFailback(context, movedToFallback).ifPresent(findings::addWarning);
+        PlacementWarnings.describeManualFailback(context, fallbacks.keySet()).ifPresent(findings::addWarning);
+        List<String> movedWithinPlacement = context.streamPaths(leavingReplicas::containsKey);
         if (!movedWithinPlacement.isEmpty()) {
             findings.warn(WarningKind.REPLICAS_NOT_MOVED_BACK, """
                 Replicas of %s move to other servers of the same placement, and are not moved back. Afterwards,
-                check `stretchc status` for streams with all replicas in one site.""", movedWithinPlacement);
+                spread them again with `stretchc plan --rebalance TOPOLOGY`.""", movedWithinPlacement);
         }
         return finishIfNeeded(
                 "All servers are up, so no data is at risk. Only streams that would lose their quorum are" + " moved.",

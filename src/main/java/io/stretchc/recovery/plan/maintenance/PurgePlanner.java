@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.recovery.plan.builder.OwnerCommands;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -50,6 +51,9 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
     private final Map<StreamAssessment, List<String>> detours = new HashMap<>();
     private final List<String> streamsWithoutSurvivor = new ArrayList<>();
 
+    /** The streams without credentials, whose stale peers are replaced when they leave the meta group. */
+    private final List<StreamAssessment> streamsRefilledByRemovals = new ArrayList<>();
+
     public PurgePlanner(PlanningContext context, Scenario.Purge scenario, StalePeers stalePeers) {
         super(context, scenario, finalHostTags(context, stalePeers));
         this.stalePeers = stalePeers;
@@ -84,6 +88,8 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (stream.hasNoSurvivor()) {
             streamsWithoutSurvivor.add(stream.path());
             findings.addLoss(LossReport.forPermanentLoss(stream));
+        } else if (!context.hasCredentialsFor(stream.id()) && peers.stream().noneMatch(peer -> stalePeers.isMetaMember(peer.id()))) {
+            new OwnerCommands(context, stream).leaveStalePeers(findings, context.filterUnreachable(stream.peers()));
         } else if (stream.hasOnlyMinorityLeft() || stream.leader() == null) {
             refuseForStream(stream, Reason.UNFINISHED, """
                 It has no quorum without them.
@@ -110,6 +116,8 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                 them again.
 
                 Run this command again in four minutes.""");
+        } else if (!context.hasCredentialsFor(stream.id())) {
+            streamsRefilledByRemovals.add(stream);
         } else {
             stalePeersByStream.put(stream, peers);
             if (peers.stream().anyMatch(peer -> !isAddressable(peer) && !stalePeers.isMetaMember(peer.id()))) {
@@ -212,6 +220,9 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         stalePeersByStream.forEach(this::replaceStalePeers);
         staleMembers.stream().filter(member -> member.name() == null).forEach(this::removeUnnamedMember);
         removeServers(formerServers);
+        streamsRefilledByRemovals.forEach(stream -> steps.streams()
+                .awaitReplicas(stream, stream.replicas(), List.of())
+                .addWithReason("The removal of a stale peer gives its replica to another server of the stream's placement."));
         addWarnings();
         boolean hasStalePeers = !stalePeersByStream.isEmpty()
                 || !staleMembers.isEmpty()

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.recovery.plan.builder.OwnerCommands;
+import java.util.Map;
+import java.util.stream.Collectors;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -230,17 +233,21 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 .addWithReason("All servers must be current peers before replicas move.");
         String replaceReason = "The replica on " + Messages.quote(lostServer)
                 + " is lost. Another server with matching tags rebuilds it from the other replicas.";
-        for (StreamAssessment stream : affectedStreams) {
-            moves.replacePeers(
-                    stream, List.of(lostServer), "not needed: the other replicas have all messages", replaceReason);
+        Map<Boolean, List<StreamAssessment>> byCredentials = affectedStreams.stream().collect(Collectors.partitioningBy(stream -> context.hasCredentialsFor(stream.id())));
+        for (StreamAssessment stream : byCredentials.getOrDefault(true, List.of())) {
+            moves.replacePeers(stream, List.of(lostServer), "not needed: the other replicas have all messages", replaceReason);
         }
+        List<StreamAssessment> withoutCredentials = byCredentials.getOrDefault(false, List.of());
         if (context.metaMembers().contains(lostServer)) {
             List<Condition> successorIsReady =
                     List.of(new JetStreamEnabled(List.of(successor.name())), new MetaCurrent(List.copyOf(members)));
             steps.cluster()
                     .removeDeadMember(lostServer, successorIsReady)
-                    .addWithReason("No stream has a replica on this server any more. Its name is then rejected for five"
+                    .addWithReason(describeRemainingReplicas(withoutCredentials) + " Its name is then rejected for five"
                             + " minutes; up to 2.10.27 and 2.11.1, until the other servers have restarted.");
+            withoutCredentials.forEach(stream -> steps.streams().awaitReplicas(stream, stream.replicas(), List.of(lostServer)).addWithReason(replaceReason));
+        } else {
+            withoutCredentials.forEach(stream -> new OwnerCommands(context, stream).leaveStalePeers(findings, List.of(lostServer)));
         }
         addWarnings(successor);
         String strategy = Messages.format("""
@@ -248,6 +255,12 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         String nothingToDoReason = Messages.format("""
                 `%s` has already replaced `%s`, which is no longer a peer of the meta group or of any stream.""", successor.name(), lostServer);
         return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, strategy, nothingToDoReason);
+    }
+
+    private static String describeRemainingReplicas(List<StreamAssessment> withoutCredentials) {
+        return withoutCredentials.isEmpty()
+                ? "No stream has a replica on this server any more."
+                : "The removal also replaces this server in the streams of accounts without credentials.";
     }
 
     private void prepareSuccessor(Successor successor) {

@@ -1,0 +1,64 @@
+package io.stretchc.recovery.plan.context;
+
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import java.util.Optional;
+import java.util.Map;
+import java.util.Locale;
+import java.util.List;
+import java.util.HashMap;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import java.util.ArrayList;
+import io.stretchc.cluster.snapshot.AccountState;
+
+/**
+ * Checks changes of streams against the JetStream limits of their accounts, as the snapshot has them in operator mode.
+ * Each change that fits counts against the limits for the following ones. Without operator mode, {@code validate}
+ * checks the limits that the topology declares.
+ */
+public final class AccountLimits {
+    private record Tier(String account, int replicas) {}
+
+    private final ClusterSnapshot snapshot;
+    private final Map<Tier, List<StreamState>> scaledStreams = new HashMap<>();
+    private final Map<Tier, Integer> newStreams = new HashMap<>();
+
+    public AccountLimits(PlanningContext context) {
+        snapshot = context.snapshot();
+    }
+
+    /** Counts the scaling of a stream if its account allows it, and otherwise returns a clause that says why not. */
+    public Optional<String> reserveScaling(StreamState stream, int replicas) {
+        AccountState account = findActive(stream.account()).orElse(null);
+        if (account == null) {
+            return Optional.empty();
+        }
+        List<StreamState> scaled = scaledStreams.computeIfAbsent(new Tier(account.id(), replicas), tier -> new ArrayList<>());
+        Optional<String> excess = account.explainExcessOfScaling(Lists.concat(scaled, List.of(stream)), replicas);
+        if (excess.isEmpty()) {
+            scaled.add(stream);
+        }
+        return excess;
+    }
+
+    /** Counts a new stream if its account allows it, and otherwise returns a clause that says why not. */
+    public Optional<String> reserveStream(StreamSpec stream) {
+        var tier = new Tier(stream.account().text(), stream.replicas());
+        int count = newStreams.merge(tier, 1, Integer::sum);
+        String storage = stream.config().storage().toLowerCase(Locale.ROOT);
+        return findActive(tier.account())
+                .flatMap(account -> account.explainExcessOfNewStreams(count, stream.replicas(), storage, 0)
+                        .or(() -> account.explainExcessOfNewStreams(1, stream.replicas(), storage, reservedBytes(stream))));
+    }
+
+    private static long reservedBytes(StreamSpec stream) {
+        return ParsedStreamConfig.parse(StreamRequest.of(stream, List.of())).maxBytes();
+    }
+
+    /** The limits of an account that is not active are unknown. */
+    private Optional<AccountState> findActive(String account) {
+        return snapshot.account(account).filter(AccountState::isActive);
+    }
+}

@@ -1,0 +1,182 @@
+package io.stretchc.recovery.plan.failover;
+
+import io.stretchc.recovery.plan.builder.StreamSteps;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.release.ServerFact;
+import io.stretchc.release.Quorum;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.builder.OwnerCommands;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.Map;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Comparator;
+
+/**
+ * Recovers the streams that a failover cannot update, because it lacks the credentials of their accounts or those
+ * forbid another number of replicas. Removing a lost server from the meta group needs only the system account, and
+ * gives its replicas to other servers of each stream's placement. If there are too few of those, the result differs:
+ *
+ * <ul>
+ *   <li>With stand-ins, no server is removed, and every stream regains all its peers.
+ *   <li>From 2.15 on, the stream drops the lost peers and accepts writes with fewer replicas.
+ *   <li>Up to 2.14, it does so only if the meta leader has one of its replicas. The plan therefore makes the server
+ *       that helps the most streams the meta leader. Other streams keep their lost peers, and need a quorum of the rest.
+ * </ul>
+ */
+final class SystemAccountRecovery {
+    private final PlanningContext context;
+    private final PlacementSearch placements;
+    private final PlanFindings findings;
+    private final RecoveryOrder order;
+
+    /** The streams, with a sentence on why the plan cannot update each. */
+    private final Map<StreamAssessment, String> obstacles = new LinkedHashMap<>();
+
+    private Optional<ServerName> metaLeader = Optional.empty();
+
+    SystemAccountRecovery(PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
+        this.context = context;
+        this.placements = placements;
+        this.findings = findings;
+        this.order = order;
+    }
+
+    /** Adds a stream that has a surviving replica. */
+    void add(StreamAssessment stream, String obstacle) {
+        obstacles.put(stream, obstacle);
+    }
+
+    boolean contains(StreamAssessment stream) {
+        return obstacles.containsKey(stream);
+    }
+
+    /** Chooses the meta leader, and leaves the streams to their owners that do not get all their replicas back. */
+    void decide() {
+        if (order == RecoveryOrder.STAND_INS) {
+            return;
+        }
+        List<StreamAssessment> incomplete = obstacles.keySet().stream().filter(stream -> !isRefilled(stream)).toList();
+        if (order == RecoveryOrder.MOVES_FIRST && !incomplete.isEmpty() && !context.metaMembersInSite().isEmpty()) {
+            metaLeader = context.survivors().stream()
+                    .max(Comparator.comparing((ServerName server) -> countStreamsThatNeed(server, incomplete)).thenComparing(Comparator.<ServerName>reverseOrder()));
+        }
+        incomplete.forEach(this::leaveToOwner);
+    }
+
+    private long countStreamsThatNeed(ServerName leader, List<StreamAssessment> incomplete) {
+        return incomplete.stream().filter(stream -> !regainsQuorum(stream) && stream.holders().contains(leader)).count();
+    }
+
+    /** Returns the server that must be the meta leader while peers are removed; empty if any may be. */
+    Optional<ServerName> requiredMetaLeader() {
+        return metaLeader;
+    }
+
+    // The state after the removals
+
+    private List<ServerName> lostPeers(StreamAssessment stream) {
+        return stream.peers().stream().filter(context.metaMembersInSite()::contains).toList();
+    }
+
+    private int countNewPeers(StreamAssessment stream, int removedPeers) {
+        List<ServerName> staying = Lists.without(stream.peers(), lostPeers(stream));
+        int surplus = Math.max(0, stream.peers().size() - stream.replicas());
+        return Math.max(0, Math.min(removedPeers - surplus, placements.candidates(stream.tags(), staying).size()));
+    }
+
+    private int finalReplicas(StreamAssessment stream) {
+        if (order == RecoveryOrder.STAND_INS) {
+            return stream.replicas() - context.unreachableOutsideSite(stream.peers()).size();
+        }
+        int replicas = context.filterReachable(stream.peers()).size() + countNewPeers(stream, lostPeers(stream).size());
+        return Math.min(replicas, stream.replicas());
+    }
+
+    private boolean isRefilled(StreamAssessment stream) {
+        return finalReplicas(stream) == stream.replicas();
+    }
+
+    private boolean regainsQuorum(StreamAssessment stream) {
+        return finalReplicas(stream) >= Quorum.of(stream.groupSize());
+    }
+
+    private boolean dropsLostPeers(StreamAssessment stream) {
+        boolean isDroppedByLeader = order == RecoveryOrder.REMOVALS_FIRST
+                || !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(context.version())
+                || metaLeader.filter(stream.holders()::contains).isPresent();
+        List<ServerName> unreachable = context.filterUnreachable(stream.peers());
+        return (isDroppedByLeader || unreachable.isEmpty()) && lostPeers(stream).containsAll(unreachable);
+    }
+
+    private boolean acceptsWrites(StreamAssessment stream) {
+        return regainsQuorum(stream) || dropsLostPeers(stream);
+    }
+
+    private void leaveToOwner(StreamAssessment stream) {
+        String obstacle = Objects.requireNonNull(obstacles.get(stream));
+        if (!context.unreachableOutsideSite(stream.peers()).isEmpty()) {
+            findings.leaveToOwner(stream.id(), stateOf(stream), "Other servers with a replica are unreachable too. Start them.", List.of());
+            return;
+        }
+        String advice = acceptsWrites(stream) ? " The commands are optional: they restore fault tolerance before the failback." : "";
+        findings.leaveToOwner(stream.id(), stateOf(stream), "Too few surviving servers match the placement. " + obstacle + advice, findCommands(stream));
+    }
+
+    private OwnerTask.State stateOf(StreamAssessment stream) {
+        return acceptsWrites(stream) ? OwnerTask.State.UNDER_REPLICATED : OwnerTask.State.UNAVAILABLE;
+    }
+
+    /** Up to 2.14, a stream with fewer peers than replicas refuses to move (400/10124) until it is scaled to them. */
+    private List<String> findCommands(StreamAssessment stream) {
+        var owner = new OwnerCommands(context, stream);
+        Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
+        if (fallbackTags.isEmpty()) {
+            return acceptsWrites(stream) ? List.of() : List.of(owner.scale(finalReplicas(stream)));
+        }
+        String move = owner.move(fallbackTags.get());
+        return order == RecoveryOrder.MOVES_FIRST && dropsLostPeers(stream)
+                ? List.of(owner.scale(finalReplicas(stream)), move, owner.scale(stream.replicas()))
+                : List.of(move);
+    }
+
+    // Steps
+
+    /**
+     * Adds the waits that must follow a removal before the next one. Up to 2.14, the servers that replace lost peers
+     * vote while they are still empty, and enough of them can elect a leader that discards the messages.
+     *
+     * @param removed the servers that are removed so far
+     */
+    void addWaitsBetweenRemovals(StreamSteps steps, List<ServerName> removed) {
+        if (order != RecoveryOrder.MOVES_FIRST) {
+            return;
+        }
+        for (StreamAssessment stream : obstacles.keySet()) {
+            int quorum = Quorum.of(stream.replicas());
+            List<ServerName> gone = lostPeers(stream).stream().filter(removed::contains).toList();
+            int replicas = stream.holders().size() + countNewPeers(stream, gone.size());
+            if (countNewPeers(stream, lostPeers(stream).size()) >= quorum && replicas >= quorum) {
+                steps.awaitNewPeers(stream, replicas, isRefilled(stream) ? gone : List.of())
+                        .addWithReason("The new replica must have the messages before the next lost peer is replaced, or empty replicas could elect a leader.");
+            }
+        }
+    }
+
+    /** Adds a wait for each stream that is to accept writes. They come last, so that none holds up another stream. */
+    void addFinalWaits(StreamSteps steps) {
+        String reason = order == RecoveryOrder.STAND_INS
+                ? "The stand-ins take the places of the lost replicas, and must have the stream's messages."
+                : "Removing the lost servers gives their replicas to the surviving servers of the stream's placement.";
+        obstacles.keySet().stream().filter(this::acceptsWrites).forEach(stream -> {
+            boolean losesPeers = order != RecoveryOrder.STAND_INS && isRefilled(stream);
+            steps.awaitReplicas(stream, finalReplicas(stream), losesPeers ? lostPeers(stream) : List.of()).addWithReason(reason);
+        });
+    }
+}
