@@ -140,8 +140,8 @@ final class ApplyCommand extends AbstractCommand {
     @Option(
             names = "--moves",
             paramLabel = "N",
-            description = "Maximum number of concurrent stream moves (default: 32, or 512 for streams that do not"
-                    + " accept writes and together fit into --move-bytes).")
+            description = "Maximum number of concurrent stream moves (default: 32, or up to 128 for small streams that"
+                    + " do not accept writes).")
     private @Nullable Integer maxMoves;
 
     @Option(

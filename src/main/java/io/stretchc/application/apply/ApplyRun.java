@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
 public final class ApplyRun {
     private static final Logger LOG = LoggerFactory.getLogger(ApplyRun.class);
     private static final int DEFAULT_MOVES = 32;
-    private static final int DEFAULT_RECOVERIES = 512;
+    private static final int DEFAULT_RECOVERING_GROUPS = 128;
     private static final long BYTES_PER_MEGABYTE = 1_000_000;
     /** If the approval took longer, lost servers may have come back meanwhile, and are probed again. */
     private static final Duration MAX_PROBE_AGE = Duration.ofSeconds(1);
@@ -339,7 +339,7 @@ public final class ApplyRun {
                     consent,
                     Objects.requireNonNullElse(options.moves(), DEFAULT_MOVES),
                     options.moveMegabytes() * BYTES_PER_MEGABYTE,
-                    Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERIES));
+                    Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERING_GROUPS));
             String pauseAfter = options.pauseAfter();
             return reportEnd(
                     new Engine(setup, progress, threads).run(pauseAfter == null ? null : new StepId(pauseAfter)),

@@ -35,8 +35,9 @@ final class ChainQueue {
      *
      * @param health that of its most urgent stream
      * @param bytes the size of its largest stream, since its streams move one at a time
+     * @param raftGroups the number of its streams and their consumers
      */
-    record Chain(List<Step> steps, Health health, long bytes) {
+    record Chain(List<Step> steps, Health health, long bytes, int raftGroups) {
         static Chain assess(List<Step> steps, ClusterSnapshot snapshot) {
             List<Optional<StreamState>> streams = steps.stream()
                     .flatMap(step -> Stream.ofNullable(step.action().stream()))
@@ -53,7 +54,11 @@ final class ChainQueue {
                     .mapToLong(StreamState::bytes)
                     .max()
                     .orElse(0);
-            return new Chain(steps, health, bytes);
+            int consumers = streams.stream()
+                    .flatMap(Optional::stream)
+                    .mapToInt(stream -> stream.consumers().size())
+                    .sum();
+            return new Chain(steps, health, bytes, streams.size() + consumers);
         }
 
         /** Moving a stream that clients cannot use delays none of its writes. */
@@ -99,12 +104,15 @@ final class ChainQueue {
         return running.size() < setup.maxConcurrentMoves() && bytes <= setup.maxMovingBytes();
     }
 
-    /** The move of a small stream consists mostly of elections, which need not wait for each other. */
+    /**
+     * The move of a small stream consists mostly of elections, which need not wait for each other. The limit protects
+     * the meta group: a moved stream repeats its proposal to drop the former peers until that is applied, so a backlog
+     * feeds itself (2.10.27).
+     */
     private boolean fitsRecoveryLimits(Chain next, List<Chain> running) {
         long bytes = running.stream().mapToLong(Chain::bytes).sum() + next.bytes();
-        return next.restoresWrites()
-                && running.size() < setup.maxConcurrentRecoveries()
-                && bytes <= setup.maxMovingBytes();
+        int raftGroups = running.stream().mapToInt(Chain::raftGroups).sum() + next.raftGroups();
+        return next.restoresWrites() && raftGroups <= setup.maxRecoveringGroups() && bytes <= setup.maxMovingBytes();
     }
 
     private static Health healthOf(StreamState stream, ClusterSnapshot snapshot) {

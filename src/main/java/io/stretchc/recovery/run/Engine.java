@@ -86,8 +86,8 @@ public final class Engine {
      * @param maxConcurrentMoves how many streams may move at the same time
      * @param maxMovingBytes the maximum total size of the streams that move at the same time; a larger stream moves alone.
      *     Streams that do not accept writes do not count, because clients cannot use them until they have moved
-     * @param maxConcurrentRecoveries replaces {@code maxConcurrentMoves} for streams that do not accept writes, as long
-     *     as all moving streams together stay within {@code maxMovingBytes}
+     * @param maxRecoveringGroups streams that do not accept writes may exceed {@code maxConcurrentMoves} while the moving
+     *     streams and their consumers are at most this many, and stay within {@code maxMovingBytes}
      */
     public record Setup(
             Plan plan,
@@ -101,7 +101,7 @@ public final class Engine {
             Consent consent,
             int maxConcurrentMoves,
             long maxMovingBytes,
-            int maxConcurrentRecoveries) {
+            int maxRecoveringGroups) {
         /** Creates a setup with the same limit for all moves. */
         public Setup(
                 Plan plan,

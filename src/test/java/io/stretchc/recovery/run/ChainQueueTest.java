@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** In these snapshots, a message has ten bytes. */
+/** In these snapshots, a message has ten bytes, and a stream has one consumer. */
 class ChainQueueTest {
     private final World world = World.healthy();
     private final SimulatedRun run = SimulatedRun.of("recover", "2.10.27");
@@ -46,7 +46,7 @@ class ChainQueueTest {
     @Test
     void onlyUnavailableStreamsMayExceedTheLimitOnMoves() {
         run.moves = 1;
-        run.recoveries = 4;
+        run.recoveringGroups = 100;
         List.of("a", "b", "c").forEach(name -> move(name, unavailable(1)));
         move("degraded", degraded(1));
 
@@ -54,9 +54,9 @@ class ChainQueueTest {
     }
 
     @Test
-    void unavailableStreamsStayWithinTheirOwnLimit() {
+    void unavailableStreamsAndTheirConsumersStayWithinTheLimitOnRaftGroups() {
         run.moves = 1;
-        run.recoveries = 2;
+        run.recoveringGroups = 5;
         List.of("a", "b", "c").forEach(name -> move(name, unavailable(1)));
 
         assertThat(startedStreams()).containsExactly("a", "b");
@@ -65,7 +65,7 @@ class ChainQueueTest {
     @Test
     void largeUnavailableStreamsIgnoreTheLimitOnBytesButNotThatOnMoves() {
         run.moves = 2;
-        run.recoveries = 4;
+        run.recoveringGroups = 100;
         run.movingBytes = 50;
         List.of("a", "b", "c").forEach(name -> move(name, unavailable(9)));
 
@@ -76,7 +76,7 @@ class ChainQueueTest {
     @Test
     void chainsThatBeginWithAWaitStayWithinTheLimitOnMoves() {
         run.moves = 1;
-        run.recoveries = 4;
+        run.recoveringGroups = 100;
         for (String name : List.of("a", "b")) {
             actions.add(new AwaitStream(new StreamId("APP", name), 3, 0));
             move(name, unavailable(1));

@@ -26,7 +26,7 @@ final class SimulatedRun {
     private final SimulatedCluster cluster;
     Consent.Copies copies = Consent.Copies.MADE;
     int moves = 32;
-    int recoveries;
+    int recoveringGroups;
     long movingBytes = Long.MAX_VALUE;
 
     /** Whether servers report digests that prove their configurations. */
@@ -138,7 +138,7 @@ final class SimulatedRun {
                 new Consent("id", "somebody", new TreeMap<>(), copies),
                 moves,
                 movingBytes,
-                Math.max(moves, recoveries));
+                recoveringGroups);
     }
 
     private EndCheck endCheck() {
