@@ -335,7 +335,7 @@ record DrillSession(
             throws DrillException {
         int runs = 0;
         for (int attempt = 1; ; attempt++) {
-            Path planFile = outputDirectory.resolve(results.nextPlanNumber() + "-" + arguments.get(0) + "-plan.yaml");
+            Path planFile = outputDirectory.resolve(results.nextPlanNumber() + "-" + nameOfPlan(arguments) + "-plan.yaml");
             boolean created = createPlan(arguments, planFile);
             Instant plannedAt = Instant.now();
             if (!created) {
@@ -374,6 +374,11 @@ record DrillSession(
         }
     }
 
+    /** Names a plan after its subcommand or its first option, for files and stages. */
+    private static String nameOfPlan(List<String> arguments) {
+        return arguments.isEmpty() ? "next" : arguments.get(0).replace("--", "");
+    }
+
     /**
      * Creates a plan. A refusal is retried, because streams often need a few seconds after the previous plan to become
      * fully replicated.
@@ -381,7 +386,7 @@ record DrillSession(
      * @return false if it is a temporary failover, which this server version does not support
      */
     private boolean createPlan(List<String> arguments, Path planFile) throws DrillException {
-        String scenario = arguments.get(0);
+        String scenario = nameOfPlan(arguments);
         List<String> command = commandLine(concat(List.of("plan"), arguments), "-o", planFile.toString());
         long deadline = System.nanoTime() + PLAN_RETRY_TIMEOUT.toNanos();
         while (true) {

@@ -96,26 +96,11 @@ record SiteLossScript(
         session.beginInTarget(failback == Failback.REJOIN ? DrillPhase.REJOIN : DrillPhase.REBUILD);
         if (failback == Failback.REJOIN) {
             session.planAndApplyFailback("return", "--site", site);
-        } else if (failback == Failback.REBUILD) {
-            rebuildSite(session);
+        } else if (failback == Failback.REBUILD && hasReplacements(session)) {
+            session.planAndApplyFailback("restore", "--site", site);
         } else {
-            rebuildSiteWithSameNames(session);
+            session.planAndApplyFailback("restore", "--same-names", "--site", site);
         }
-    }
-
-    /** Rebuilds the target site as {@link Failback#REBUILD} says. */
-    static void rebuildSite(DrillSession session) throws DrillException {
-        if (hasReplacements(session)) {
-            session.planAndApplyFailback(
-                    "restore", "--site", session.target().site().text());
-        } else {
-            rebuildSiteWithSameNames(session);
-        }
-    }
-
-    private static void rebuildSiteWithSameNames(DrillSession session) throws DrillException {
-        session.planAndApplyFailback(
-                "restore", "--same-names", "--site", session.target().site().text());
     }
 
     private static boolean hasReplacements(DrillSession session) {

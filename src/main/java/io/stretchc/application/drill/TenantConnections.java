@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 
 /** A connection for each tenant, to the servers that a lab runs now. */
 final class TenantConnections implements AutoCloseable {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
     private final Map<Tenant, TenantClient> clients = new HashMap<>();
 

@@ -36,7 +36,7 @@ record TenantsScript() implements DrillScript {
             tenants.populate();
             failOver(session, tenants);
             session.beginInTarget(DrillPhase.REBUILD);
-            continueAfterViolation(session, () -> SiteLossScript.rebuildSite(session));
+            continueAfterViolation(session, session::planAndApplyFailback);
             tenants.checkPlan(TenantReport.Event.RESTORED, session.target());
             failOverIfPossible(second, tenants);
         } finally {
@@ -63,7 +63,7 @@ record TenantsScript() implements DrillScript {
         session.shell().runOrFail("observe", session.commandLine(List.of("observe"), "-o", baseline));
         tenants.killSiteWhileWriting(session);
         session.beginInTarget(DrillPhase.FAIL_OVER);
-        continueAfterViolation(session, () -> session.planAndApply("recover", "--lost", site, "--since", baseline));
+        continueAfterViolation(session, () -> session.planAndApply( "--lost", site, "--since", baseline));
         tenants.checkPlan(TenantReport.Event.FAILED_OVER, session.target());
     }
 
