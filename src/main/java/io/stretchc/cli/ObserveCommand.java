@@ -1,5 +1,7 @@
 package io.stretchc.cli;
 
+import io.stretchc.cluster.snapshot.DisplayedGaps;
+import java.util.List;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -106,12 +108,10 @@ final class ObserveCommand extends AbstractCommand {
                 snapshot.meta().size(),
                 snapshot.streams().size(),
                 streamsWithLeader));
-        for (Gap gap : snapshot.gaps().stream().limit(MAX_LISTED_GAPS).toList()) {
-            console.say("  incomplete data for " + Messages.sanitize(gap.subject()) + ": "
-                    + Messages.sanitizeSentence(gap.reason()));
-        }
-        if (snapshot.gaps().size() > MAX_LISTED_GAPS) {
-            console.say("  and " + (snapshot.gaps().size() - MAX_LISTED_GAPS) + " more");
+        List<String> gaps = DisplayedGaps.describe(snapshot, snapshot.gaps());
+        gaps.stream().limit(MAX_LISTED_GAPS).forEach(gap -> console.say("  incomplete data for " + gap));
+        if (gaps.size() > MAX_LISTED_GAPS) {
+            console.say("  and " + (gaps.size() - MAX_LISTED_GAPS) + " more");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.application.backup;
 
+import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
@@ -38,10 +39,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
             ClusterSnapshot snapshot, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
             throws QueryFault, BackupException {
         List<StreamState> selected = select(snapshot, onlyAccounts, onlyStreams);
-        for (Gap gap : snapshot.gaps()) {
-            console.say("Warning: could not check " + Messages.sanitize(gap.subject()) + ": "
-                    + Messages.sanitizeSentence(gap.reason()));
-        }
+        DisplayedGaps.describe(snapshot, snapshot.gaps()).forEach(gap -> console.say("Warning: could not check " + gap));
         var lines = new ArrayList<StreamResult>();
         var possible = new ArrayList<StreamState>();
         for (StreamState stream : selected) {

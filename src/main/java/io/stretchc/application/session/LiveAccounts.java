@@ -74,9 +74,12 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
 
     /** Describes that the credentials of an account are missing, and how to provide them. */
     public String describeMissingCredentials(String account) {
+        return Messages.format("No credentials for account `%s`: %s.", account, describeHowToProvideCredentials(account));
+    }
+
+    String describeHowToProvideCredentials(String account) {
         return Messages.format(
-                "No credentials for account `%s`: %s, or pass `--account-context %s=NAME`.",
-                account,
+                "%s, or pass `--account-context %s=NAME`",
                 credentials
                         .missingCredentialHints()
                         .getOrDefault(account, "add a `context` to one of its users in the topology"),

@@ -88,10 +88,10 @@ public final class LiveCluster implements AutoCloseable {
     private Gap explainMissingCredentials(Gap gap) {
         return gap.account()
                 .filter(account -> !connections.hasCredentials(account))
-                .map(account -> Gap.ofAccount(
+                .map(account -> Gap.ofMissingCredentials(
                         account,
-                        connections.describeMissingCredentials(account)
-                                + " Until then, its streams with no replica on a reachable server cannot be detected."))
+                        "so its streams and consumers without a reachable replica cannot be detected. To include them, "
+                                + connections.describeHowToProvideCredentials(account) + "."))
                 .orElse(gap);
     }
 
