@@ -74,7 +74,7 @@ groups:
           description: Starting a lost server now can cause split-brain. Finish the failover that started the rescue.
 
       - alert: JetStreamStreamsUnavailable
-        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"no_copy|not_served|out_of_reach|no_leader"}) > 0
+        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"no_copy|not_served|out_of_reach|no_leader|no_raft_group"}) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -93,6 +93,20 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} streams of {{ $labels.cluster }} are under-replicated"
+
+      - alert: JetStreamReplicasDiffer
+        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble="copies_differ"}) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "The replicas of {{ $value }} streams of {{ $labels.cluster }} hold different messages"
+          description: Reads give different results, and a leader change can lose messages. Run `stretchc status` for the replica to rebuild.
+
+      - alert: JetStreamConsumersDamaged
+        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"consumer_away|consumer_not_intact"}) > 0 unless on (cluster) min by (cluster) (stretchc_server_up) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} streams of {{ $labels.cluster }} have unavailable or inconsistent consumers, although all servers are up"
 
       - alert: JetStreamReplicaLag
         expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"catching_up|stays_behind|no_room"}) > 0
@@ -150,6 +164,19 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "An account of {{ $labels.cluster }} uses at least 85 % of its storage limit"
+
+      - alert: JetStreamAccountUnusable
+        expr: stretchc_account_usable == 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Clients cannot use the streams of account {{ $labels.account_name }} of {{ $labels.cluster }}"
+          description: The account has expired, was deleted, or has lost JetStream. Run `stretchc status` for the remedy before you restart a server.
+
+      - alert: JetStreamAccountExpiring
+        expr: 0 < stretchc_account_expiry_timestamp_seconds - time() < 7 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: "Account {{ $labels.account_name }} of {{ $labels.cluster }} expires in {{ $value | humanizeDuration }}"
 
       - alert: JetStreamRouteMissing
         expr: sum by (cluster) (stretchc_servers_in_trouble{trouble="route_missing"}) > 0

@@ -130,7 +130,7 @@ final class StatusCommand extends AbstractCommand {
     private ExitCode printOnce(StatusContext context, LiveSource live, @Nullable SavedStreams backups)
             throws QueryFault, CredentialsException {
         Console console = context.console();
-        Survey survey = source.survey(console, context.topology(), live);
+        Survey survey = source.isLive() ? live.surveyHealth() : source.survey(console, context.topology(), live);
         ClusterSnapshot snapshot = survey.snapshot();
         LiveTopology current = context.topology().withCurrentNames(snapshot);
         if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
@@ -154,7 +154,7 @@ final class StatusCommand extends AbstractCommand {
     /** Observes once for {@code --watch}. A failure becomes part of the output, and the watch continues. */
     private String observeAndRender(StatusContext context, LiveSource live) {
         try {
-            Survey survey = live.survey();
+            Survey survey = live.surveyHealth();
             ClusterSnapshot snapshot = survey.snapshot();
             Census census = context.topology().withCurrentNames(snapshot).census(snapshot);
             return census.hasForeignClusters()

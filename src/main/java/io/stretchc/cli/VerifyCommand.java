@@ -1,5 +1,9 @@
 package io.stretchc.cli;
 
+import io.stretchc.cluster.status.StatusReader;
+import io.stretchc.application.plan.RecommendationPresenter;
+import io.stretchc.language.topology.ServerName;
+import java.util.Set;
 import io.stretchc.application.importer.RunningSettings;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -89,27 +93,38 @@ final class VerifyCommand extends AbstractCommand {
             if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
                 return ExitCode.REFUSED;
             }
-            List<Finding> findings = HealthChecks.evaluateInvariants(
-                    new CheckContext(current.topology(), snapshot, previous, baseline, configurations));
+            var context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
+            List<Finding> findings = HealthChecks.evaluateInvariants(context);
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 var all = new ArrayList<>(findings);
                 declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(current.topology())));
-                return report(console, declared, snapshot, all, clusterArguments);
+                VerifyView view = VerifyView.of(declared.topology(), all)
+                        .withExpected(findExpected(console, declared, context, findings, clusterArguments));
+                return report(console, declared, snapshot, view, clusterArguments);
             }
             previous = snapshot;
             snapshot = live.survey().snapshot();
         }
     }
 
+    /** Only the planner can tell servers that a failover removed from those that are new in the topology. */
+    private static Set<Finding> findExpected(
+            Console console, LiveTopology declared, CheckContext context, List<Finding> findings, String arguments) {
+        List<ServerName> removed = context.membership().unreachable().isEmpty()
+                ? List.of()
+                : RecommendationPresenter.guidance(console, declared, context.snapshot(), arguments)
+                        .removedServers();
+        return StatusReader.findExpected(context, findings, removed);
+    }
+
     private ExitCode report(
             Console console,
             LiveTopology declared,
             ClusterSnapshot snapshot,
-            List<Finding> findings,
+            VerifyView view,
             String clusterArguments) {
         ReplacementResolver.of(declared.topology(), snapshot).notes().forEach(console::say);
-        var view = VerifyView.of(declared.topology(), findings);
         format.print(console, view::renderJson, screen -> view.renderText(screen, clusterArguments));
         if (format == ViewFormat.text) {
             LiveTopology current = declared.withCurrentNames(snapshot);

@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import io.stretchc.cluster.status.AccountStatus;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.status.ClusterStatus;
@@ -31,6 +32,7 @@ public final class JsonStatus {
             @JsonProperty("servers") List<ServerJson> servers,
             @JsonProperty("streams") int streams,
             @JsonProperty("undeclared_streams") int undeclaredStreams,
+            @JsonProperty("accounts") List<AccountStatus> accounts,
             @JsonProperty("troubles") List<Problem> streamProblems,
             @JsonProperty("warnings") List<String> warnings,
             @JsonProperty("next") List<NextStep> next,
@@ -66,6 +68,7 @@ public final class JsonStatus {
                 status.servers().stream().map(JsonStatus::toServer).toList(),
                 status.streams(),
                 status.undeclaredStreams(),
+                status.accounts(),
                 status.streamProblems(),
                 status.warnings(),
                 status.nextSteps(),

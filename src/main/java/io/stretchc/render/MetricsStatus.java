@@ -1,5 +1,7 @@
 package io.stretchc.render;
 
+import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.status.AccountStatus;
 import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
@@ -100,6 +102,7 @@ public final class MetricsStatus {
                 .toList());
         metrics.addRoundTripTimes(status.servers());
         metrics.beginGauge("streams", "Number of streams found.").addSample(status.streams());
+        metrics.addAccounts(status.accounts());
         metrics.addProblemCounts(status);
         metrics.addFaultTolerance(faultTolerance);
         metrics.addBackupTimes(backedUpUntil);
@@ -181,6 +184,25 @@ public final class MetricsStatus {
             }
         }
         return fastest;
+    }
+
+    private void addAccounts(List<AccountStatus> accounts) {
+        if (accounts.isEmpty()) {
+            return;
+        }
+        Gauge usable = beginGauge("account_usable", "In operator mode: 1 if clients can use the account's streams.");
+        accounts.forEach(account ->
+                usable.addSample(oneIf(account.status() == AccountState.Status.ACTIVE), labelsOf(account)));
+        Gauge expiry = beginGauge("account_expiry_timestamp_seconds", "Unix time at which the account's JWT expires.");
+        for (AccountStatus account : accounts) {
+            if (account.expires() != null) {
+                expiry.addSample(Instant.parse(account.expires()).getEpochSecond(), labelsOf(account));
+            }
+        }
+    }
+
+    private static Label[] labelsOf(AccountStatus account) {
+        return new Label[] {new Label("account", account.id()), new Label("account_name", account.name())};
     }
 
     private void addProblemCounts(ClusterStatus status) {

@@ -39,14 +39,16 @@ public record TextStatus(Screen screen, Layout layout) {
         Overview overview = status.overview();
         var tables = new TextStatusTables(screen);
         int streamLimit = layout == Layout.WIDE ? Integer.MAX_VALUE : MAX_STREAMS;
-        List<StreamStatus> listed =
-                overview.streams().stream().limit(streamLimit).toList();
+        List<StreamStatus> streams = overview.streams().stream()
+                .filter(stream -> layout == Layout.WIDE || stream.condition() != StreamStatus.Condition.ONE_SITE)
+                .toList();
+        List<StreamStatus> listed = streams.stream().limit(streamLimit).toList();
         return Stream.of(
                         renderSummary(status),
                         status.splitBrain() == null ? "" : tables.renderSides(status.splitBrain()),
                         tables.renderSites(overview.sites()),
                         layout == Layout.WIDE ? tables.renderServers(status.servers()) : "",
-                        tables.renderStreams(listed) + renderOmitted(overview.streams(), listed.size()),
+                        tables.renderStreams(listed) + renderOmitted(streams, listed.size()),
                         renderList("Stream details:", describeFurtherProblems(overview.streams())),
                         renderList("Expected until failback:", overview.intended()),
                         renderList("Warnings:", status.warnings()),
@@ -141,14 +143,10 @@ public record TextStatus(Screen screen, Layout layout) {
     }
 
     private static String describeGroup(FindingGroup<Problem> group) {
-        String first = streamPath(group.first()) + ": " + group.first().text();
+        String first = group.first().displayedPath() + ": " + group.first().text();
         return group.hasOthers()
-                ? first + " Also affected: " + group.listOthers(TextStatus::streamPath, MAX_STREAMS_PER_ITEM) + "."
+                ? first + " Also affected: " + group.listOthers(Problem::displayedPath, MAX_STREAMS_PER_ITEM) + "."
                 : first;
-    }
-
-    private static String streamPath(Problem problem) {
-        return DisplayedNames.stream(problem.account(), problem.stream());
     }
 
     private String renderList(String heading, List<String> items) {

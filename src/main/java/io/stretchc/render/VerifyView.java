@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
@@ -19,10 +20,13 @@ import java.util.stream.Collectors;
  *
  * @param findings the findings, those of violated invariants first
  * @param accepted the number of violated invariants that the topology accepts; their findings are omitted
+ * @param expected the violations that a failover or a drain has made on purpose, and that last until the failback
  */
-public record VerifyView(String cluster, List<Finding> findings, int accepted) {
+public record VerifyView(String cluster, List<Finding> findings, int accepted, Set<Finding> expected) {
     private static final int MAX_LISTED = 10;
     private static final int FILE_COLUMNS = 90;
+    private static final String EXPECTED =
+            "Expected until failback. When the servers can return, run `stretchc plan TOPOLOGY`.";
 
     public VerifyView {
         findings = findings.stream().sorted().toList();
@@ -41,6 +45,8 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
             @JsonProperty("title") String title,
             @JsonProperty("verdict") Verdict verdict,
             @JsonProperty("subject") String subject,
+            @JsonProperty("account_name") Optional<String> accountName,
+            @JsonProperty("expected") Optional<Boolean> expected,
             @JsonProperty("evidence") String evidence,
             @JsonProperty("way_out") Optional<String> remedy) {}
 
@@ -49,7 +55,11 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         List<Finding> reported = findings.stream()
                 .filter(finding -> !isAccepted(finding, topology))
                 .toList();
-        return new VerifyView(topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0);
+        return new VerifyView(topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0, Set.of());
+    }
+
+    public VerifyView withExpected(Set<Finding> violations) {
+        return new VerifyView(cluster, findings, accepted, violations);
     }
 
     private static boolean isAccepted(Finding finding, ResolvedTopology topology) {
@@ -87,15 +97,18 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
                 countInvariants(Verdict.UNKNOWN),
                 countInvariants(Verdict.HOLDS),
                 accepted > 0 ? Optional.of(accepted) : Optional.empty(),
-                findings.stream().map(VerifyView::toJson).toList()));
+                findings.stream().map(this::toJson).toList()));
     }
 
-    private static FindingJson toJson(Finding finding) {
+    private FindingJson toJson(Finding finding) {
         Invariant invariant = finding.invariant();
         Optional<String> remedy =
-                finding.verdict() == Verdict.BROKEN ? Optional.of(invariant.remedy()) : Optional.empty();
+                finding.verdict() == Verdict.BROKEN ? Optional.of(remedyOf(List.of(finding))) : Optional.empty();
         return new FindingJson(
-                invariant.name(), invariant.title(), finding.verdict(), finding.subject(), finding.evidence(), remedy);
+                invariant.name(), invariant.title(), finding.verdict(), finding.subject(),
+                Optional.of(finding.about().accountName()).filter(name -> !name.equals(finding.about().account())),
+                expected.contains(finding) ? Optional.of(true) : Optional.empty(),
+                finding.evidence(), remedy);
     }
 
     /**
@@ -115,36 +128,54 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted) {
         }
         text.add("\n");
         text.addLine(
-                "%s: %s passed, %s failed, %s unknown%s",
+                "%s: %s passed, %s failed%s, %s unknown%s",
                 Messages.sanitize(cluster),
                 countInvariants(Verdict.HOLDS),
                 countInvariants(Verdict.BROKEN),
+                describeExpected(),
                 countInvariants(Verdict.UNKNOWN),
                 accepted == 0 ? "" : ", " + accepted + " accepted in the topology");
         return screen.wrapLines(text.toString());
     }
 
     /** Renders findings that have the same invariant and the same verdict. */
-    private static String renderInvariant(List<Finding> findings, Screen screen, String commandArguments) {
+    private String renderInvariant(List<Finding> findings, Screen screen, String commandArguments) {
         Finding first = findings.get(0);
         var text = new TextLines().add(renderHeading(first, screen));
-        List<FindingGroup<Finding>> groups = FindingGroup.group(findings, Finding::evidence, Finding::invariant);
+        List<FindingGroup<Finding>> groups = FindingGroup.group(findings, Finding::evidence, expected::contains);
         for (FindingGroup<Finding> group : groups.stream().limit(MAX_LISTED).toList()) {
-            text.add(screen.wrapParagraph(
-                    "    ",
-                    "      ",
-                    group.first().subject() + ": " + group.first().evidence()));
-            text.add(group.renderOthers(screen, "      ", Finding::subject, MAX_LISTED));
+            Finding shown = group.first();
+            String note = expected.contains(shown) && !expected.containsAll(findings) ? " (expected)" : "";
+            text.add(screen.wrapParagraph("    ", "      ", shown.about().displayed() + note + ": " + shown.evidence()));
+            text.add(group.renderOthers(screen, "      ", finding -> finding.about().displayed(), MAX_LISTED));
         }
         text.addOmittedCount("    ", groups.size() - MAX_LISTED);
         if (first.verdict() == Verdict.BROKEN) {
             // The arguments are inserted after wrapping, so that a command stays on one line in a file too.
             Screen wrapping = screen.isTerminal() ? screen : new Screen(FILE_COLUMNS, screen.colour());
             String remedy = wrapping.wrapParagraph(
-                    "    fix: ", "      ", first.invariant().remedy());
+                    "    fix: ", "      ", remedyOf(findings));
             text.add(new Remedy(remedy).render(commandArguments));
         }
         return text.toString();
+    }
+
+    /** The usual remedy, such as starting a server, must not be applied to the result of a failover. */
+    private String remedyOf(List<Finding> ofInvariant) {
+        return expected.containsAll(ofInvariant)
+                ? EXPECTED
+                : ofInvariant.get(0).invariant().remedy();
+    }
+
+    private String describeExpected() {
+        List<Finding> violations = findingsWith(Verdict.BROKEN);
+        long count = violations.stream()
+                .collect(Collectors.groupingBy(Finding::invariant))
+                .values()
+                .stream()
+                .filter(expected::containsAll)
+                .count();
+        return count == 0 ? "" : " (" + count + " expected until failback)";
     }
 
     /** An invariant about hosts has a verdict for each site. */

@@ -116,6 +116,12 @@ final class AlertsIT {
         assertTroubleAlerts("Storage is nearly full", "servers", "storage_low");
         assertTroubleAlerts("Storage is full", "servers", "storage_full");
         assertTroubleAlerts("An account is near its storage limit", "servers", "account_low");
+        assertAlerts("An account has expired or was deleted", "stretchc_account_usable{account_name=\"SHOP\"} 0");
+        assertAlerts(
+                "An account expires within 7 days",
+                "stretchc_account_expiry_timestamp_seconds{account_name=\"SHOP\"} 86400");
+        assertTroubleAlerts("The replicas of a stream differ", "streams", "copies_differ");
+        assertTroubleAlerts("A consumer is damaged", "streams", "consumer_not_intact");
         assertTroubleAlerts("A replica lags", "streams", "stays_behind");
         assertTroubleAlerts("A route is missing", "servers", "route_missing");
         assertTroubleAlerts("A gateway or leaf node is disconnected", "servers", "link_lost");

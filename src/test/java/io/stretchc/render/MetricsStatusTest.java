@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import io.stretchc.cluster.snapshot.AccountState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.change.survival.FaultTolerance;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests the values of the metrics, and the format that Prometheus and the node exporter expect. */
 final class MetricsStatusTest {
     private static final Pattern SAMPLE =
-            Pattern.compile("([a-z_]+)\\{([a-z]+=\"(?:[^\"\\\\\\n]|\\\\[\\\\\"n])*\",?)+} -?\\d+(\\.\\d+)?");
+            Pattern.compile("([a-z_]+)\\{([a-z_]+=\"(?:[^\"\\\\\\n]|\\\\[\\\\\"n])*\",?)+} -?\\d+(\\.\\d+)?");
 
     private static String renderMetrics(World world) {
         return MetricsStatus.render(
@@ -100,7 +101,7 @@ final class MetricsStatusTest {
      */
     @Test
     void referencePageAndAlertRulesMatchTheMetrics() throws IOException {
-        String text = renderMetrics(clusterWithTwoRoutes());
+        String text = renderMetrics(clusterWithTwoRoutes().account("APP", "SHOP", AccountState.Status.ACTIVE, Instant.parse("2099-01-01T00:00:00Z")));
         String alerts = Files.readString(Path.of("src/docs/alerts.yaml"));
 
         var page = new StringBuilder("""

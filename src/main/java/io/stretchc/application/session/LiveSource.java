@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -60,6 +61,20 @@ public final class LiveSource implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /**
+     * Surveys the cluster for an assessment of its health. Replicas that differ, and consumers or mirrors beyond the end
+     * of their stream, are normal under load, so these take a second observation. An outage is not prolonged by it.
+     */
+    public Survey surveyHealth() throws QueryFault, CredentialsException {
+        Survey first = survey();
+        ClusterSnapshot snapshot = first.snapshot();
+        boolean isOutage = snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup();
+        if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
+            return first;
+        }
+        return survey().after(snapshot);
     }
 
     private Survey connectAndSurvey() throws QueryFault, CredentialsException {

@@ -34,6 +34,7 @@ final class AccountLister {
     private final SortedMap<String, ClusterQuery> accounts;
     private final Duration requestTimeout;
     private final Duration batchTimeout;
+    private final Duration confirmationTimeout;
 
     /**
      * Prepares the requests.
@@ -44,6 +45,7 @@ final class AccountLister {
         this.accounts = accounts;
         this.requestTimeout = hasMetaLeader ? timeouts.request() : Timeouts.min(timeouts.request(), SHORT_TIMEOUT);
         this.batchTimeout = timeouts.perServer();
+        this.confirmationTimeout = timeouts.shortRequest();
     }
 
     /** Reads the replicas of all servers again. */
@@ -79,18 +81,20 @@ final class AccountLister {
         gaps.addAll(listingGaps);
         for (String account : replicas.accounts()) {
             if (!accounts.containsKey(account)) {
-                gaps.add(Gap.ofAccount(
-                        account,
-                        "no credentials, so streams and consumers without a reachable replica cannot be detected"));
+                gaps.add(Gap.ofMissingCredentials(
+                        account, "so streams and consumers without a reachable replica cannot be detected"));
             }
         }
         var consumers = new TreeMap<String, SortedMap<String, SortedSet<String>>>();
         var offlineReasons = new TreeMap<String, SortedMap<String, String>>();
         if (respondingPeers != null) {
             for (String account : streams.keySet()) {
+                SortedSet<String> degraded = replicas.streamsWithOtherMembers(account, respondingPeers);
                 consumers.put(
                         account,
-                        listConsumers(account, replicas.streamsWithOtherMembers(account, respondingPeers), gaps));
+                        degraded.isEmpty()
+                                ? findLostConsumers(account, replicas, gaps)
+                                : listConsumers(account, degraded, gaps));
                 var withoutReplica = new TreeSet<>(streams.get(account));
                 withoutReplica.removeAll(replicas.streamNames(account));
                 offlineReasons.put(account, findOfflineReasons(account, List.copyOf(withoutReplica)));
@@ -164,6 +168,50 @@ final class AccountLister {
                 .orElse("");
     }
 
+    /**
+     * Finds the consumers that no server runs although all members of their streams respond. Normally that takes one
+     * request: the streams are listed only if the meta leader counts more consumers than the servers reported.
+     */
+    private SortedMap<String, SortedSet<String>> findLostConsumers(
+            String account, StreamCollector replicas, Collection<Gap> gaps) {
+        SortedMap<String, Set<String>> observed = replicas.consumerNames(account);
+        if (observed.isEmpty()
+                || countConsumers(account) <= observed.values().stream().mapToLong(Set::size).sum()) {
+            return new TreeMap<>();
+        }
+        SortedMap<String, SortedSet<String>> listed = listConsumers(account, new TreeSet<>(observed.keySet()), gaps);
+        var paths = new ArrayList<String>();
+        listed.forEach((stream, names) -> {
+            names.removeAll(observed.getOrDefault(stream, Set.of()));
+            names.forEach(name -> paths.add(stream + "." + name));
+        });
+        // Consumers that were created since the servers replied respond; those that were deleted are not listed again.
+        SortedMap<String, Boolean> responds = requestForEach(account, paths, this::isResponding);
+        listed.forEach((stream, names) -> names.removeIf(name -> responds.getOrDefault(stream + "." + name, true)));
+        listed.values().removeIf(Set::isEmpty);
+        SortedMap<String, SortedSet<String>> listedAgain = listConsumers(account, new TreeSet<>(listed.keySet()), gaps);
+        listed.forEach((stream, names) -> names.retainAll(listedAgain.getOrDefault(stream, new TreeSet<>())));
+        return listed;
+    }
+
+    /** Returns 0 if there is no reply; listing the streams has then failed too, or the user lacks the permission. */
+    private long countConsumers(String account) {
+        try {
+            return Objects.requireNonNull(accounts.get(account))
+                    .ask("$JS.API.INFO", "", confirmationTimeout)
+                    .tree()
+                    .path("consumers")
+                    .asLong();
+        } catch (QueryFault e) {
+            return 0;
+        }
+    }
+
+    private boolean isResponding(ClusterQuery account, String consumerPath) throws QueryFault {
+        ClusterQuery.Reply reply = account.ask("$JS.API.CONSUMER.INFO." + consumerPath, "", confirmationTimeout);
+        return reply instanceof ClusterQuery.Reply.Answer && reply.error().isEmpty();
+    }
+
     private SortedMap<String, SortedSet<String>> listConsumers(
             String account, SortedSet<String> streams, Collection<Gap> gaps) {
         SortedMap<String, SortedSet<String>> consumers = requestForEach(
@@ -175,7 +223,7 @@ final class AccountLister {
         if (failed > 0) {
             gaps.add(Gap.ofAccount(
                     account,
-                    "cannot list the consumers of " + Messages.formatCount(failed, "degraded stream")
+                    "cannot list the consumers of " + Messages.formatCount(failed, "stream")
                             + ", so consumers without a reachable replica cannot be detected"));
         }
         return consumers;

@@ -27,6 +27,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class AccountReader {
     private static final int PARALLEL_REQUESTS = 64;
 
+    /** The status of a health check for an account without streams. */
+    private static final int NOT_FOUND = 404;
+
     private final ClusterQuery system;
     private final Timeouts timeouts;
     private final List<ServerState> servers;
@@ -62,8 +65,8 @@ final class AccountReader {
         reports.forEach((id, report) -> {
             if (report.hasJetStream()) {
                 accounts.add(report.toState(List.of()));
-            } else if (!unhealthyStreams.getOrDefault(id, List.of()).isEmpty()) {
-                accounts.add(report.toState(unhealthyStreams.getOrDefault(id, List.of())));
+            } else if (unhealthyStreams.containsKey(id)) {
+                accounts.add(report.toState(unhealthyStreams.get(id)));
             }
         });
         unhealthyStreams.forEach((id, streams) -> {
@@ -110,8 +113,9 @@ final class AccountReader {
         for (ServerState server : servers) {
             if (ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version())) {
                 requests.add(new Request(server, "HEALTHZ", options().put("details", true)));
-            } else if (ServerFact.HEALTH_CHECK_BY_ACCOUNT.isTrueFor(server.version())) {
-                // The check would reset groups that it finds inconsistent. These accounts run none.
+            }
+            if (ServerFact.HEALTH_CHECK_BY_ACCOUNT.isTrueFor(server.version())) {
+                // A check of all accounts skips deleted ones (2.12.15, 2.15.4). They run no group that it could reset.
                 reports.stream()
                         .filter(report -> report.isExpired() && !report.hasJetStream())
                         .map(report -> options().put("details", true).put("account", report.id()))
@@ -120,6 +124,9 @@ final class AccountReader {
         }
         var streams = new TreeMap<String, List<String>>();
         for (JsonNode health : send(requests)) {
+            if (health.path("status_code").asInt() == NOT_FOUND) {
+                continue;
+            }
             for (JsonNode error : health.path("errors")) {
                 if (error.hasNonNull("account")) {
                     List<String> names = streams.computeIfAbsent(

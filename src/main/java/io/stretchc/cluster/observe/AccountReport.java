@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one server reports about an account. It keeps nothing else of the account's JWT.
  *
+ * @param hasClaims false for the placeholder of an account that the server could not load
  * @param isExpired whether the server refuses the account's clients, which it also does for a deleted account
  * @param hasJetStream whether the server runs the account's streams
  */
 record AccountReport(
         String id,
         String name,
+        boolean hasClaims,
         boolean isExpired,
         boolean hasJetStream,
         @Nullable Instant expires,
@@ -35,6 +37,7 @@ record AccountReport(
         return new AccountReport(
                 id,
                 claims.path("name").asText(""),
+                claims.isObject(),
                 detail.path("expired").asBoolean(),
                 detail.path("jetstream_enabled").asBoolean(),
                 expires > 0 && expires <= LATEST_EXPIRY ? Instant.ofEpochSecond(expires) : null,
@@ -71,6 +74,9 @@ record AccountReport(
 
     /** A deletion marks the account as expired and disables its JetStream; an expiry does only the former. */
     private Status status() {
+        if (!hasClaims && !hasJetStream) {
+            return Status.NOT_LOADED;
+        }
         if (isExpired) {
             return hasJetStream ? Status.EXPIRED : Status.DELETED;
         }

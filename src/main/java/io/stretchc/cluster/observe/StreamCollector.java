@@ -1,5 +1,6 @@
 package io.stretchc.cluster.observe;
 
+import java.util.SortedMap;
 import io.stretchc.cluster.observe.StreamReport.ConsumerReport;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Gap;
@@ -59,6 +60,17 @@ final class StreamCollector {
     synchronized SortedSet<String> streamNames(String account) {
         var names = new TreeSet<String>();
         entries.keySet().stream().filter(k -> k.account().equals(account)).forEach(k -> names.add(k.stream()));
+        return names;
+    }
+
+    /** Returns the names of the reported consumers of an account, for each of its streams. */
+    synchronized SortedMap<String, Set<String>> consumerNames(String account) {
+        var names = new TreeMap<String, Set<String>>();
+        entries.forEach((key, entry) -> {
+            if (key.account().equals(account)) {
+                names.put(key.stream(), Set.copyOf(entry.consumers.keySet()));
+            }
+        });
         return names;
     }
 

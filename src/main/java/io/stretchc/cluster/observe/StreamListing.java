@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What the meta leader lists, for the accounts that could be queried.
  *
  * @param streams stream names by account
- * @param consumers consumer names by account and stream; only for streams with an unreachable member
+ * @param consumers consumer names by account and stream; at least those without a reachable replica
  * @param offlineReasons why servers do not serve a stream that they have, by account and stream
  */
 record StreamListing(

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param expires when its JWT expires; null if it does not, or if that is unknown
  * @param tiers its JetStream limits, either one for each allowed replica count or one for all; empty if it has no
  *     JetStream, or if no server has its JWT
- * @param stoppedStreams the streams that are still assigned to servers, which do not run them because the account is
- *     not usable. They are not among the streams of the snapshot
+ * @param stoppedStreams the names of its {@linkplain #hasStoppedStreams stopped streams}, as far as servers tell them.
+ *     They are not among the streams of the snapshot
  */
 public record AccountState(
         @JsonProperty("id") String id,
@@ -66,6 +66,11 @@ public record AccountState(
 
     public boolean isActive() {
         return status == Status.ACTIVE;
+    }
+
+    /** Returns whether streams are assigned to servers that do not run them. Others of these accounts are not recorded. */
+    public boolean hasStoppedStreams() {
+        return status != Status.ACTIVE && status != Status.EXPIRED;
     }
 
     /** Returns the limits that apply to streams with this many replicas; empty if the account allows none. */

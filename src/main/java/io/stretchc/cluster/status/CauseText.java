@@ -38,8 +38,9 @@ final class CauseText {
         addRunningStandbys(Role.REPLACEMENT);
         if (clauses.isEmpty()) {
             int count = inputs.declaredServerCount();
-            return count == 1 ? "the server is up" : "all " + count + " servers are up";
+            clauses.add(count == 1 ? "the server is up" : "all " + count + " servers are up");
         }
+        ConfinedStreams.of(inputs).cause().ifPresent(clauses::add);
         return String.join("; ", clauses);
     }
 
@@ -102,7 +103,15 @@ final class CauseText {
             List<ServerName> notYetNamed = affected.stream()
                     .filter(server -> !inputs.membership().unreachable().contains(server))
                     .toList();
-            if (affected.isEmpty()) {
+            List<String> accounts = inputs.problems().stream()
+                    .filter(problem -> problem.kind() == kind && !problem.account().isEmpty())
+                    .map(Problem::accountName)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            if (!accounts.isEmpty()) {
+                clauses.add(kind.title() + " (" + DisplayedNames.list(accounts) + ")");
+            } else if (affected.isEmpty()) {
                 clauses.add(kind.title());
             } else if (!notYetNamed.isEmpty()) {
                 clauses.add(kind.title() + " (" + DisplayedNames.list(notYetNamed) + ")");

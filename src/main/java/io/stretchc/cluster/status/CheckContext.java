@@ -91,16 +91,30 @@ public record CheckContext(
                 .toList();
     }
 
-    static String subject(StreamState stream) {
+    Finding.Subject subject(StreamState stream) {
         return subject(stream.account(), stream.name());
     }
 
-    static String subject(String account, String stream) {
-        return "stream " + Messages.sanitize(account) + "/" + Messages.sanitize(stream);
+    Finding.Subject subject(String account, String stream) {
+        return subject("stream", account, stream, "/" + Messages.sanitize(stream));
     }
 
-    static String subject(StreamState stream, ConsumerState consumer) {
-        return "consumer " + Messages.sanitize(stream.account()) + "/" + Messages.sanitize(stream.name()) + "/"
-                + Messages.sanitize(consumer.name());
+    Finding.Subject subject(StreamState stream, ConsumerState consumer) {
+        String path = "/" + Messages.sanitize(stream.name()) + "/" + Messages.sanitize(consumer.name());
+        return subject("consumer", stream.account(), stream.name(), path);
+    }
+
+    Finding.Subject subjectOfAccount(String account) {
+        return subject("account", account, "", "");
+    }
+
+    private Finding.Subject subject(String noun, String account, String stream, String pathInAccount) {
+        String name = snapshot.accountName(account);
+        return new Finding.Subject(
+                noun + " " + Messages.sanitize(account) + pathInAccount,
+                noun + " " + Messages.sanitize(name) + pathInAccount,
+                account,
+                name,
+                stream);
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings sentences about observation gaps, and about problems of any severity that the tables do not show
  * @param nextSteps the remedies, in the order in which to consider them
  * @param splitBrain null unless partitions have diverged; everything else then describes one side
+ * @param accounts in operator mode, the accounts that have streams
  */
 public record ClusterStatus(
         @JsonProperty("cluster") String cluster,
@@ -32,4 +33,5 @@ public record ClusterStatus(
         @JsonProperty("warnings") List<String> warnings,
         @JsonProperty("next") List<NextStep> nextSteps,
         @JsonProperty("split_brain") @Nullable SplitBrain splitBrain,
+        @JsonProperty("accounts") List<AccountStatus> accounts,
         @JsonIgnore Overview overview) {}

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import static io.stretchc.cluster.status.ProblemKind.CONSUMER_NOT_INTACT;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV210;
@@ -30,8 +31,16 @@ final class ConsumerChecks {
     /** Checks that each consumer has a quorum, a leader, its replicas and a plausible position. */
     static void checkConsumers(CheckContext context, StreamState stream, FindingCollector findings) {
         boolean streamHasLeader = stream.now().leader() != null;
-        List<ConsumerState> durables =
-                stream.consumers().stream().filter(ConsumerState::mayBeDurable).toList();
+        List<ConsumerState> lost = findLost(context, stream);
+        if (!lost.isEmpty()) {
+            List<String> names = lost.stream().map(ConsumerState::name).toList();
+            findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, List.of(), """
+                No server runs a replica of %s, although all replicas of the stream are up. [This consumer
+                delivers|These consumers deliver] no messages.""", names);
+        }
+        List<ConsumerState> durables = stream.consumers().stream()
+                .filter(c -> c.mayBeDurable() && !lost.contains(c))
+                .toList();
         List<ConsumerState> withoutQuorum = durables.stream()
                 .filter(c -> c.now() == null && c.hasLostQuorum(context.membership()::isAlive))
                 .toList();
@@ -43,6 +52,24 @@ final class ConsumerChecks {
                     .filter(c -> !withoutQuorum.contains(c))
                     .forEach(c -> checkConsumer(context, stream, c, findings));
         }
+    }
+
+    /** Returns the consumers that the meta leader lists, but that none of the stream's servers runs. */
+    static List<ConsumerState> findLost(CheckContext context, StreamState stream) {
+        boolean isComplete = stream.now().leader() != null
+                && context.membership().partiallyObserved(stream.members()).isEmpty()
+                && stream.members().stream().allMatch(context.membership()::isAlive);
+        return stream.consumers().stream()
+                .filter(consumer -> isComplete && consumer.isListedOnly())
+                .toList();
+    }
+
+    /** Returns whether a consumer is beyond its deliveries or its stream. Under load, it can seem to be the latter. */
+    static boolean hasImpossiblePosition(StreamState stream, ConsumerState consumer) {
+        ConsumerState.Now position = consumer.now();
+        return position != null
+                && (position.ackFloor() > position.delivered()
+                        || position.delivered() > stream.maxOverReplicas(StreamState.Replica::lastSequence));
     }
 
     private static void reportWithoutQuorum(
@@ -79,8 +106,8 @@ final class ConsumerChecks {
         int actual = members.size();
         int wanted = consumer.replicas() == 0 ? stream.config().replicas() : consumer.replicas();
         if (actual != wanted && stream.members().size() == stream.config().replicas()) {
-            findings.addConsumerNotIntact(
-                    IV210,
+            findings.addConsumerProblem(
+                    IV210, CONSUMER_NOT_INTACT,
                     stream,
                     consumer,
                     "Consumer %s has %s [peer|peers] for %s [replica|replicas]: %s.",
@@ -94,7 +121,7 @@ final class ConsumerChecks {
                         && stream.members().stream().noneMatch(s -> s.peer().equals(m.peer())))
                 .toList();
         if (!stale.isEmpty()) {
-            findings.addConsumerNotIntact(IV105, stream, consumer, "Consumer %s has stale peers: %s.", name, stale);
+            findings.addConsumerProblem(IV105, CONSUMER_NOT_INTACT, stream, consumer, "Consumer %s has stale peers: %s.", name, stale);
         }
         List<Member> lagging = members.stream()
                 .filter(m -> context.membership().isLagging(m) && m.now().lag() > NORMAL_LAG_LIMIT)
@@ -124,12 +151,12 @@ final class ConsumerChecks {
         long streamEnd = stream.maxOverReplicas(StreamState.Replica::lastSequence);
         long consumerEnd = Math.max(position.ackFloor(), position.delivered());
         if (position.ackFloor() > position.delivered()) {
-            findings.addConsumerNotIntact(
-                    IV210, stream, consumer, """
+            findings.addConsumerProblem(
+                    IV210, CONSUMER_NOT_INTACT, stream, consumer, """
                     Consumer %s has ack floor %s, but has only delivered up to sequence %s.""", name, position.ackFloor(), position.delivered());
         } else if (consumerEnd > streamEnd && context.isProvenIdle(stream)) {
-            findings.addConsumerNotIntact(
-                    IV210,
+            findings.addConsumerProblem(
+                    IV210, CONSUMER_NOT_INTACT,
                     stream,
                     consumer,
                     "Consumer %s is at sequence %s, but the last sequence of the stream is %s.",
@@ -137,7 +164,7 @@ final class ConsumerChecks {
                     consumerEnd,
                     streamEnd);
         } else if (consumerEnd > streamEnd) {
-            findings.addUnknown(IV210, CheckContext.subject(stream, consumer), """
+            findings.addUnconfirmed(IV210, context.subject(stream, consumer), """
                     Consumer %s is at sequence %s, but the last sequence of the stream is %s. This can be normal
                     while messages are being published.""", name, consumerEnd, streamEnd);
         }
@@ -169,7 +196,7 @@ final class ConsumerChecks {
     /**
      * Checks that durable consumers still exist and that no ack floor has regressed, which would cause redeliveries.
      */
-    static void compareWithBaseline(StreamState baseline, StreamState stream, FindingCollector findings) {
+    static void compareWithBaseline(CheckContext context, StreamState baseline, StreamState stream, FindingCollector findings) {
         for (ConsumerState before : baseline.consumers()) {
             if (!before.durable()) {
                 continue;
@@ -180,8 +207,8 @@ final class ConsumerChecks {
             ConsumerState.Now oldPosition = before.now();
             ConsumerState.Now position = current.map(ConsumerState::now).orElse(null);
             if (current.isEmpty()) {
-                findings.addConsumerNotIntact(
-                        IV301,
+                findings.addConsumerProblem(
+                        IV301, CONSUMER_NOT_INTACT,
                         baseline,
                         before,
                         "Consumer `%s` is in the earlier snapshot, but no longer exists.",
@@ -189,13 +216,13 @@ final class ConsumerChecks {
             } else if (oldPosition != null && position == null) {
                 findings.addUnknown(
                         IV303,
-                        CheckContext.subject(baseline, before),
+                        context.subject(baseline, before),
                         "Consumer `%s` has no leader, so its ack floor (earlier: %s) cannot be compared.",
                         before.name(),
                         oldPosition.ackFloor());
             } else if (oldPosition != null && position != null && position.ackFloor() < oldPosition.ackFloor()) {
-                findings.addConsumerNotIntact(
-                        IV303,
+                findings.addConsumerProblem(
+                        IV303, CONSUMER_NOT_INTACT,
                         baseline,
                         before,
                         "The ack floor of consumer `%s` has decreased to %s from %s.",

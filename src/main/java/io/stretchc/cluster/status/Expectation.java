@@ -1,7 +1,5 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.StreamState;
-import java.util.HashSet;
 import java.util.function.BiPredicate;
 import static io.stretchc.cluster.status.Invariant.IV101;
 import static io.stretchc.cluster.status.Invariant.IV103;
@@ -59,21 +57,11 @@ public enum Expectation {
 
     /** Describes the violations, except those of the streams that a filter selects by account and name. */
     public List<String> describeViolations(CheckContext context, BiPredicate<String, String> isExempt) {
-        var exemptSubjects = new HashSet<String>();
-        for (StreamState stream : context.snapshot().streams()) {
-            if (isExempt.test(stream.account(), stream.name())) {
-                exemptSubjects.add(CheckContext.subject(stream));
-                stream.consumers().forEach(consumer -> exemptSubjects.add(CheckContext.subject(stream, consumer)));
-            }
-        }
-        context.declaredStreams().all().stream()
-                .filter(spec -> isExempt.test(spec.account().text(), spec.name().text()))
-                .forEach(spec -> exemptSubjects.add(CheckContext.subject(spec.account().text(), spec.name().text())));
         return HealthChecks.evaluateInvariants(context).stream()
-                .filter(f -> !exemptSubjects.contains(f.subject()))
+                .filter(f -> f.about().stream().isEmpty() || !isExempt.test(f.about().account(), f.about().stream()))
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
-                .map(f -> f.invariant() + " " + f.invariant().title() + ": " + f.subject() + ": " + f.evidence())
+                .map(f -> f.invariant() + " " + f.invariant().title() + ": " + f.about().displayed() + ": " + f.evidence())
                 .toList();
     }
 }

@@ -1,19 +1,50 @@
 package io.stretchc.cluster.status;
 
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The verdict on one invariant for one subject, as {@code verify} prints it.
  *
- * @param subject such as {@code stream acc1/foo}; {@code cluster} for an invariant that holds
  * @param evidence a sentence with names and numbers
+ * @param problem the same defect as {@code status} reports it; null if it reports none, or only its cause
  */
-public record Finding(Invariant invariant, String subject, Verdict verdict, String evidence)
-        implements Comparable<Finding> {
+public record Finding(
+        Invariant invariant,
+        Subject about,
+        Verdict verdict,
+        String evidence,
+        @Nullable Problem problem) implements Comparable<Finding> {
     private static final Comparator<Finding> ORDER = Comparator.comparing(Finding::verdict)
             .thenComparing(Finding::invariant)
             .thenComparing(Finding::subject)
             .thenComparing(Finding::evidence);
+
+    /**
+     * What a finding is about.
+     *
+     * @param text such as {@code stream acc1/foo}, with the id of the account; {@code cluster} for an invariant that
+     *     holds
+     * @param displayed the same with the name of the account
+     * @param account the id of the account; empty if the finding is not about an account, a stream or a consumer
+     * @param accountName the name under which that account is displayed
+     * @param stream the name of the stream; empty if it is not about a stream or a consumer
+     */
+    public record Subject(String text, String displayed, String account, String accountName, String stream) {
+        /** Creates a subject that is no part of an account. */
+        static Subject of(String text) {
+            return new Subject(text, text, "", "", "");
+        }
+    }
+
+    /** Creates a finding about servers, hosts or the whole cluster. */
+    public Finding(Invariant invariant, String subject, Verdict verdict, String evidence) {
+        this(invariant, Subject.of(subject), verdict, evidence, null);
+    }
+
+    public String subject() {
+        return about.text();
+    }
 
     @Override
     public int compareTo(Finding other) {

@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Collects what the checks report. Most methods record a defect twice: as a {@link Problem} for {@code status}, and as
  * a {@link Finding} for {@code verify}. A null invariant makes it a warning, which has no finding. Messages are format
  * strings of {@link Messages#format}.
+ *
+ * @param unconfirmed those of the unknown findings that a second snapshot can decide
  */
-record FindingCollector(CheckContext context, List<Finding> findings, List<Problem> problems) {
+record FindingCollector(CheckContext context, List<Finding> findings, List<Problem> problems, List<Finding> unconfirmed) {
     static final String META_GROUP = "meta group";
     static final String SERVERS = "servers";
 
     FindingCollector(CheckContext context) {
-        this(context, new ArrayList<>(), new ArrayList<>());
+        this(context, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     /** Formats like {@link Messages#format}, and writes a list of {@link Member}s as their sorted names. */
@@ -40,7 +42,7 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
                 : value;
     }
 
-    /** Reports a problem of servers or of an account. */
+    /** Reports a problem of servers, or of the whole cluster. */
     @FormatMethod
     void addClusterProblem(
             @Nullable Invariant invariant,
@@ -49,11 +51,24 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
             Collection<ServerName> servers,
             @FormatString String text,
             @Nullable Object... values) {
-        String sentence = text(text, values);
+        add(invariant, kind, Finding.Subject.of(subject), List.copyOf(servers), text(text, values));
+    }
 
-        problems.add(new Problem("", "", kind, sentence, List.copyOf(servers)));
+    void addAccountProblem(Invariant invariant, ProblemKind kind, String account, String sentence) {
+        add(invariant, kind, context.subjectOfAccount(account), List.of(), sentence);
+    }
+
+    private void add(
+            @Nullable Invariant invariant,
+            ProblemKind kind,
+            Finding.Subject subject,
+            List<ServerName> servers,
+            String sentence) {
+        var problem = new Problem(subject.account(), subject.accountName(), subject.stream(), kind, sentence, servers);
+        problems.add(problem);
         if (invariant != null) {
-            findings.add(new Finding(invariant, subject, Verdict.BROKEN, sentence));
+            Verdict verdict = kind.isInconclusive() ? Verdict.UNKNOWN : Verdict.BROKEN;
+            findings.add(new Finding(invariant, subject, verdict, sentence, problem));
         }
     }
 
@@ -108,37 +123,46 @@ record FindingCollector(CheckContext context, List<Finding> findings, List<Probl
             String stream,
             List<ServerName> servers,
             String sentence) {
-        problems.add(new Problem(account, stream, kind, sentence, servers));
-        if (invariant != null) {
-            Verdict verdict = kind.isInconclusive() ? Verdict.UNKNOWN : Verdict.BROKEN;
-            findings.add(new Finding(invariant, CheckContext.subject(account, stream), verdict, sentence));
-        }
+        add(invariant, kind, context.subject(account, stream), servers, sentence);
     }
 
     /** Reports a problem of a consumer. {@code status} lists it under the stream. */
     @FormatMethod
-    void addConsumerNotIntact(
+    void addConsumerProblem(
             Invariant invariant,
+            ProblemKind kind,
             StreamState stream,
             ConsumerState consumer,
             @FormatString String text,
             @Nullable Object... values) {
-        String sentence = text(text, values);
-        problems.add(
-                new Problem(stream.account(), stream.name(), ProblemKind.CONSUMER_NOT_INTACT, sentence, List.of()));
-        findings.add(new Finding(invariant, CheckContext.subject(stream, consumer), Verdict.BROKEN, sentence));
+        add(invariant, kind, context.subject(stream, consumer), List.of(), text(text, values));
     }
 
     /** Reports a violation that follows from another problem of the stream, and that {@code status} therefore omits. */
     @FormatMethod
     void addConsequence(
             Invariant invariant, StreamState stream, @FormatString String text, @Nullable Object... values) {
-        findings.add(new Finding(invariant, CheckContext.subject(stream), Verdict.BROKEN, text(text, values)));
+        findings.add(new Finding(invariant, context.subject(stream), Verdict.BROKEN, text(text, values), null));
     }
 
     /** Reports that the observation does not suffice for a verdict. */
     @FormatMethod
     void addUnknown(Invariant invariant, String subject, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values)));
+    }
+
+    @FormatMethod
+    void addUnknown(
+            Invariant invariant, Finding.Subject subject, @FormatString String text, @Nullable Object... values) {
+        findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values), null));
+    }
+
+    /** Reports what is a violation only if the stream is idle, which takes a second snapshot to show. */
+    @FormatMethod
+    void addUnconfirmed(
+            Invariant invariant, Finding.Subject subject, @FormatString String text, @Nullable Object... values) {
+        var finding = new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values), null);
+        findings.add(finding);
+        unconfirmed.add(finding);
     }
 }

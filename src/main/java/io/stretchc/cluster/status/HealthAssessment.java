@@ -24,7 +24,9 @@ record HealthAssessment(StatusInputs inputs) {
         if (hasLeader && (catchingUp || !inputs.membership().runningStandbys().isEmpty())) {
             return ClusterState.RESTORING;
         }
-        return inputs.hasNoDegradingProblem() ? ClusterState.HEALTHY : ClusterState.DEGRADED;
+        boolean isIntact =
+                inputs.hasNoDegradingProblem() && inputs.damage().findAny().isEmpty();
+        return isIntact ? ClusterState.HEALTHY : ClusterState.DEGRADED;
     }
 
     Health health() {
@@ -45,7 +47,11 @@ record HealthAssessment(StatusInputs inputs) {
         if (!inputs.intended().drained().isEmpty()) {
             return Health.MAINTENANCE;
         }
-        return state == ClusterState.HEALTHY ? Health.HEALTHY : Health.RECOVERING;
+        return switch (state) {
+            case HEALTHY -> Health.HEALTHY;
+            case RESTORING -> Health.RECOVERING;
+            default -> Health.DEGRADED;
+        };
     }
 
     private boolean isCritical(ClusterState state) {

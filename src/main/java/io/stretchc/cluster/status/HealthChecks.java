@@ -23,8 +23,8 @@ import java.util.List;
  *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
  *       src/docs/codes}, whose last section is the remedy. Plans must establish it unless {@link
  *       Invariant#isEstablishedByPlans} excludes it, so exclude any that no plan repairs. Also
- *       review {@link Invariant#canBeTransient} and {@link Expectation}.
- *   <li>Add a case to {@code HealthChecksTest}.
+ *       review {@link Invariant#isRequiredForHealth}, {@link Invariant#canBeTransient} and {@link Expectation}.
+ *   <li>Add a case to {@code HealthChecksTest}, and for a new invariant to {@code StatusAgreesWithVerifyTest}.
  * </ol>
  */
 public final class HealthChecks {
@@ -44,7 +44,9 @@ public final class HealthChecks {
             ServerChecks::checkTags,
             ServerChecks::checkConfigurations,
             ServerChecks::checkStorage,
-            ServerChecks::checkAccountLimits,
+            AccountChecks::checkUsable,
+            AccountChecks::checkExpiry,
+            AccountChecks::checkDeclaredLimits,
             ServerChecks::checkRaftGroupCount,
             LinkChecks::checkRoutes,
             LinkChecks::checkGateways,
@@ -54,7 +56,7 @@ public final class HealthChecks {
 
     /**
      * Run for each stream that can be checked. {@link #runChecks} adds the baseline comparisons, and the advice on
-     * spreading replicas, which any problem reported here suppresses.
+     * spreading replicas, which a degrading problem suppresses.
      */
     private static final List<StreamCheck> STREAM_CHECKS = List.of(
             StreamChecks::checkListed,
@@ -89,8 +91,11 @@ public final class HealthChecks {
     public static List<Finding> evaluateInvariants(CheckContext context) {
         FindingCollector reported = runChecks(context);
         var findings = new ArrayList<>(reported.findings());
-        boolean hasUnobservedStreams =
+        boolean isInconclusive =
                 reported.problems().stream().anyMatch(p -> p.kind().isInconclusive());
+        long unchecked = context.snapshot().streams().stream()
+                .filter(stream -> !StreamChecks.canRunStreamChecks(context, stream))
+                .count();
         String checked = Messages.formatCount(context.membership().responding().size(), "server") + " and "
                 + Messages.formatCount(context.snapshot().streams().size(), "stream") + " checked.";
         for (Invariant invariant : Invariant.values()) {
@@ -99,17 +104,29 @@ public final class HealthChecks {
             if (!isApplicable || reported.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
                 continue;
             }
-            if (hasUnobservedStreams && invariant.isUnknownIfStreamsAreUnobserved()) {
+            if (isInconclusive && invariant.isUnknownIfStreamsAreUnobserved()) {
                 findings.add(new Finding(
                         invariant,
                         "cluster",
                         Verdict.UNKNOWN,
                         context.uncertaintyPrefix() + "some streams could not be checked."));
+            } else if (unchecked > 0 && invariant.isUnknownIfStreamsAreUnobserved() && invariant != Invariant.IV201) {
+                findings.add(new Finding(
+                        invariant,
+                        "cluster",
+                        Verdict.UNKNOWN,
+                        Messages.format("%s [stream|streams] could not be checked.", unchecked)));
             } else {
                 findings.add(new Finding(invariant, "cluster", Verdict.HOLDS, checked));
             }
         }
         return findings.stream().sorted().toList();
+    }
+
+    /** Returns whether the snapshot shows something that is a violation if a second one shows the stream to be idle. */
+    public static boolean needsSecondSnapshot(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        var context = new CheckContext(topology, snapshot, null, null, ConfigComparison.UNKNOWN);
+        return !runChecks(context).unconfirmed().isEmpty();
     }
 
     /** Returns whether a single snapshot shows a violation that a plan can repair. */
@@ -128,8 +145,9 @@ public final class HealthChecks {
             } else {
                 StreamChecks.reportUnobserved(context, stream, findings);
             }
-            // Advice on spreading replicas would distract from any other problem of the stream.
-            if (findings.problems().size() == problemsBefore) {
+            // Advice on spreading replicas would distract from a problem that needs attention first.
+            if (findings.problems().subList(problemsBefore, findings.problems().size()).stream()
+                    .allMatch(problem -> problem.kind().isNonDegrading())) {
                 PlacementChecks.checkSiteSpread(context, stream, findings);
             }
         }

@@ -1,5 +1,9 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.AccountState;
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.List;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.StreamStatus.Condition;
 import io.stretchc.cluster.status.StreamStatus.Writable;
@@ -18,7 +22,14 @@ record ImpactText(StatusInputs inputs) {
         if (atRisk > 0) {
             sentences.add(Messages.format("Data is at risk in %s [stream|streams].", atRisk));
         }
-        sentences.add(describeWrites());
+        List<AccountState> unusable = AccountChecks.withStreams(inputs.context()).stream()
+                .filter(account -> !account.isActive())
+                .toList();
+        if (unusable.isEmpty()) {
+            sentences.add(describeWrites());
+        } else {
+            sentences.add(describeWritesBeside(unusable));
+        }
         long withStoppedConsumers = inputs.countStreamsWith(p -> p.kind() == ProblemKind.CONSUMER_UNAVAILABLE);
         if (withStoppedConsumers > 0) {
             sentences.add(Messages.format(
@@ -32,6 +43,22 @@ record ImpactText(StatusInputs inputs) {
             sentences.add("Streams and consumers cannot be created or changed.");
         }
         return String.join(" ", sentences);
+    }
+
+    /** The streams of an expired account keep running, but no client reaches them. */
+    private String describeWritesBeside(List<AccountState> unusable) {
+        Set<String> ids = unusable.stream().map(AccountState::id).collect(Collectors.toSet());
+        long others = countAllStreams()
+                - inputs.context().snapshot().streams().stream()
+                        .filter(stream -> ids.contains(stream.account()))
+                        .count();
+        String refused = Messages.format("Clients cannot use the streams of %s [account|accounts].", ids.size());
+        if (inputs.countStreams(Writable.NO) + inputs.countStreams(Writable.UNKNOWN) > 0) {
+            return refused + " " + describeWrites();
+        }
+        return others == 0
+                ? refused
+                : refused + " " + Messages.format("%s other [stream accepts|streams accept] writes.", others);
     }
 
     private String describeWrites() {

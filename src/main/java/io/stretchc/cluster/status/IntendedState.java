@@ -1,5 +1,9 @@
 package io.stretchc.cluster.status;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -39,6 +43,7 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
             case SERVER_UNREACHABLE, SERVER_LEFT_OUT ->
                 !problem.servers().isEmpty() && lost.containsAll(problem.servers());
             case DRAINED, META_LEADER_MISPLACED, LEADER_MISPLACED, ON_FALLBACK, ON_TEMPORARY_TAGS -> true;
+            case STANDBY_RUNNING -> !lost.isEmpty();
             case ONE_SITE ->
                 !phrase(lost).sites().isEmpty() || !phrase(drained).sites().isEmpty();
             case CONFIG_DIFFERS ->
@@ -49,6 +54,25 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
                 stream.filter(s -> s.members().size() >= s.config().replicas()).isPresent();
             default -> false;
         };
+    }
+
+    /**
+     * Returns the violations that are intended. One that merely follows from other problems of its stream is intended
+     * if those are.
+     */
+    Set<Finding> findExplained(List<Finding> findings) {
+        Map<Finding.Subject, Boolean> isExplainedBySubject = new HashMap<>();
+        for (Finding finding : findings) {
+            if (finding.problem() != null) {
+                isExplainedBySubject.merge(finding.about(), explains(finding.problem()), Boolean::logicalAnd);
+            }
+        }
+        return findings.stream()
+                .filter(finding -> finding.verdict() == Verdict.BROKEN)
+                .filter(finding -> finding.problem() == null
+                        ? isExplainedBySubject.getOrDefault(finding.about(), false)
+                        : explains(finding.problem()))
+                .collect(Collectors.toSet());
     }
 
     /** Describes the intended deviations, one sentence for each kind. */
@@ -79,7 +103,7 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
     private static void addStreams(List<String> sentences, List<Problem> problems, ProblemKind kind, String state) {
         List<String> streams = problems.stream()
                 .filter(problem -> problem.kind() == kind)
-                .map(problem -> StreamPath.of(problem.account(), problem.stream()))
+                .map(problem -> StreamPath.of(problem.accountName(), problem.stream()))
                 .distinct()
                 .toList();
         if (!streams.isEmpty()) {

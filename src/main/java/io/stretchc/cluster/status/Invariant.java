@@ -39,7 +39,8 @@ public enum Invariant {
     IV405(Category.ENVIRONMENT, "Streams are below their limits"),
     IV406(Category.ENVIRONMENT, "No messages were removed before delivery"),
     IV407(Category.ENVIRONMENT, "Streams and consumers are within their monitoring thresholds"),
-    IV408(Category.ENVIRONMENT, "The hosts are ready for a failover");
+    IV408(Category.ENVIRONMENT, "The hosts are ready for a failover"),
+    IV409(Category.ENVIRONMENT, "Accounts that have streams are usable");
 
     private enum Category {
         /** IV1xx: servers and the meta group. */
@@ -48,7 +49,7 @@ public enum Invariant {
         STREAMS,
         /** IV3xx: the comparison with a baseline snapshot. */
         HISTORY,
-        /** IV4xx: capacity, links and certificates, which no plan can change. */
+        /** IV4xx: capacity, links, certificates and accounts, which no plan can change. */
         ENVIRONMENT
     }
 
@@ -81,6 +82,19 @@ public enum Invariant {
     /** Returns whether a plan can establish the invariant. Only these are checked at the end of a plan. */
     boolean isEstablishedByPlans() {
         return this != IV108 && category != Category.ENVIRONMENT;
+    }
+
+    /**
+     * Returns whether a cluster that violates the invariant is not healthy. This is the one rule that ties {@code
+     * status} to {@code verify}. The exceptions leave all data and its redundancy intact; {@code status} warns of them.
+     */
+    boolean isRequiredForHealth() {
+        return switch (this) {
+            // Servers disagree on the meta leader for a moment after each election. A missing leader degrades anyway.
+            case IV101 -> false;
+            case IV107, IV108, IV109, IV208, IV404, IV406, IV407, IV408 -> false;
+            default -> true;
+        };
     }
 
     boolean isUnknownIfStreamsAreUnobserved() {

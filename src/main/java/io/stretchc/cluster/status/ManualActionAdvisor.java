@@ -36,6 +36,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                     + " `stretchc apply` starts servers when it is safe.");
         }
         addStreamRemedies();
+        steps.addAll(new DamageAdvisor(inputs).steps());
         boolean hasMetaLeader = inputs.meta().size() == 0 || inputs.meta().leader() != null;
         if (hasMetaLeader && inputs.isCatchingUp()) {
             steps.add(NextStep.run(
@@ -45,6 +46,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                     "stretchc status --watch " + commandSuffix));
         }
         addInvariantRemedies();
+        steps.addAll(new AccountAdvisor(inputs.problems()).steps());
     }
 
     /**
@@ -54,15 +56,15 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     private void addDataProtectionSteps() {
         for (Problem problem : inputs.problems()) {
             if (problem.kind() == ProblemKind.LEADER_BEHIND) {
-                addManualStep("Stop publishing to " + pathOf(problem) + ", and do not stop or restart "
+                addManualStep("Stop publishing to " + problem.displayedPath() + ", and do not stop or restart "
                         + Messages.quote(problem.servers().get(1)) + ": it is the only server that has all messages.");
             } else if (problem.kind() == ProblemKind.MESSAGES_LOST) {
-                addManualStep("Acknowledged messages of " + pathOf(problem)
+                addManualStep("Acknowledged messages of " + problem.displayedPath()
                         + " may be lost. Back up the store of every server that ever had a replica, before you start,"
                         + " stop or wipe it.");
             } else if (problem.kind() == ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE) {
                 addManualStep("Back up the store of " + Messages.quoteAll(problem.servers())
-                        + " before any restart. The reachable replicas of " + pathOf(problem)
+                        + " before any restart. The reachable replicas of " + problem.displayedPath()
                         + " are empty, and can overwrite its messages.");
             }
         }
@@ -77,10 +79,10 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         if (inputs.hasProblem(ProblemKind.CERTIFICATE_EXPIRY_WARNING)) {
             addRemedy(Invariant.IV403);
         }
-        HealthChecks.evaluateInvariants(inputs.context()).stream()
-                .filter(f -> f.verdict() == Verdict.BROKEN)
+        inputs.violations().stream()
                 .map(Finding::invariant)
                 .distinct()
+                .filter(invariant -> invariant != Invariant.IV409) // AccountAdvisor has the exact commands
                 .filter(invariant -> hasNoOtherStep || !invariant.isEstablishedByPlans())
                 .forEach(this::addRemedy);
     }
@@ -89,7 +91,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         List<ServerName> unreachable = inputs.membership().unreachable();
         List<ServerName> partiallyObserved = inputs.membership().partiallyObserved();
         boolean leaderless = inputs.context().snapshot().streams().stream()
-                .anyMatch(s -> s.now().leader() == null && inputs.membership().hasQuorum(s));
+                .anyMatch(s -> s.now().leader() == null && inputs.membership().hasQuorum(s) && !StreamChecks.runsWithoutRaftGroup(s));
         if (leaderless && partiallyObserved.isEmpty() && !inputs.hasProblem(ProblemKind.STORAGE_FULL)) {
             addRemedy(Invariant.IV204);
         }
@@ -121,9 +123,5 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
 
     private void addManualStep(String text) {
         steps.add(NextStep.manual(text));
-    }
-
-    private static String pathOf(Problem problem) {
-        return DisplayedNames.stream(problem.account(), problem.stream());
     }
 }

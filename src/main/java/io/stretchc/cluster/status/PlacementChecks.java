@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.release.ServerFact;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV205;
 import static io.stretchc.cluster.status.Invariant.IV206;
@@ -210,51 +211,39 @@ final class PlacementChecks {
         }
     }
 
-    /**
-     * Warns of a stream with all replicas in one site: nats-server spreads replicas over unique tags, not over sites.
-     */
+    /** Warns of a stream with all replicas in one site, unless its own placement asks for that. */
     static void checkSiteSpread(CheckContext context, StreamState stream, FindingCollector findings) {
-        List<String> tags = stream.config().placementTags();
-        Set<SiteName> sites = context.namesOf(stream.members()).stream()
-                .flatMap(n -> context.homeSiteOf(n).stream())
-                .collect(Collectors.toSet());
-        if (stream.members().size() < 2 || sites.size() != 1) {
+        var confinement = new SiteConfinement(context.membership());
+        SiteName site = confinement.onlySiteOf(stream).orElse(null);
+        if (site == null) {
             return;
         }
-        boolean undeclared = context.declaredStreams().find(stream).isEmpty();
-        boolean matchesOtherSites = hasMatchingServerOutside(context, sites, tags);
-        int replicas = stream.members().size();
-        String summary = text(
-                "All %s replicas are in site `%s`", replicas, sites.iterator().next());
-        if (undeclared && OriginalPlacement.originalTags(stream.config().json()).isPresent()) {
+        String summary = text("All %s replicas are in site `%s`", stream.members().size(), site);
+        boolean isUndeclared = context.declaredStreams().find(stream).isEmpty();
+        if (isUndeclared && OriginalPlacement.originalTags(stream.config().json()).isPresent()) {
+            findings.addStreamProblem(null, ONE_SITE, stream, List.of(), "%s, where a plan moved them.", summary);
+        } else if (confinement.confinedTo(stream).isPresent()) {
             findings.addStreamProblem(
                     null,
                     ONE_SITE,
                     stream,
                     List.of(),
-                    "%s, where a plan moved them. `stretchc plan` moves them back.",
+                    "%s, although servers in other sites match its placement.",
                     summary);
-        } else if (matchesOtherSites || (undeclared && hasMatchingServerOutside(context, sites, List.of()))) {
-            String cause = matchesOtherSites ? "although servers in other sites match its placement" : text("""
-                            the only site that matches its placement %s. The topology does not declare the stream,
-                            so a failover or a drain may have left it there""", tags);
-            String command = context.declaredStreams()
-                    .findSpreadingTags(replicas)
-                    .filter(o -> undeclared)
-                    .map(t -> ": `nats stream edit " + DisplayedArgument.quote(stream.name()) + " "
-                            + DeclaredStreamIndex.toTagOptions(t) + "`")
-                    .orElse("");
+        } else if (isUndeclared
+                && mayHaveUnrecordedPlacement(context)
+                && !confinement.serversOutside(site, List.of()).isEmpty()) {
             findings.addStreamProblem(null, ONE_SITE, stream, List.of(), """
-                    %s, %s. Losing this site loses the stream. To spread the replicas, use a placement that matches
-                    only some servers in each site%s.""", summary, cause, command);
+                %s, the only site that matches its placement %s. A failover or a drain may have set that
+                placement.""", summary, stream.config().placementTags());
         }
     }
 
-    /** Returns whether a reachable server outside the given sites matches the placement tags. */
-    private static boolean hasMatchingServerOutside(CheckContext context, Set<SiteName> sites, List<String> tags) {
-        return context.membership().responding().stream()
-                .filter(s -> Tag.matches(s.tags(), tags))
-                .flatMap(s -> context.homeSiteOf(s.name()).stream())
-                .anyMatch(s -> !sites.contains(s));
+    /** Returns whether the servers lack the stream metadata in which a plan records the original placement. */
+    static boolean mayHaveUnrecordedPlacement(CheckContext context) {
+        return context.snapshot()
+                .oldestVersion()
+                .filter(version -> !ServerFact.STREAM_SETTINGS_OF_2_10.isTrueFor(version))
+                .isPresent();
     }
 }

@@ -9,13 +9,15 @@ import java.util.function.Predicate;
 /**
  * A problem of a stream, of servers or of the meta group, as {@code status} prints it.
  *
- * @param account the account of the stream; empty if the problem is not about a stream
- * @param stream the name of the stream; empty likewise
+ * @param account the id of the account; empty if the problem is not about a stream or an account
+ * @param accountName the name under which that account is displayed
+ * @param stream the name of the stream; empty if the problem is not about a stream
  * @param text a sentence with the numbers
  * @param servers the affected servers
  */
 public record Problem(
         @JsonProperty("account") String account,
+        @JsonProperty("account_name") String accountName,
         @JsonProperty("stream") String stream,
         @JsonProperty("reason") ProblemKind kind,
         @JsonProperty("text") String text,
@@ -25,6 +27,11 @@ public record Problem(
             .thenComparing(Problem::account)
             .thenComparing(Problem::stream)
             .thenComparing(Problem::text);
+
+    /** Returns {@code ACCOUNT/STREAM} with the name of the account, sanitized. */
+    public String displayedPath() {
+        return DisplayedNames.stream(accountName, stream);
+    }
 
     public static boolean containsKind(List<Problem> problems, ProblemKind kind) {
         return problems.stream().anyMatch(t -> t.kind() == kind);

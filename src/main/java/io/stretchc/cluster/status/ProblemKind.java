@@ -20,6 +20,8 @@ public enum ProblemKind {
     REPLICAS_INACCESSIBLE(Scope.STREAM, Severity.DEGRADING, "replicas inaccessible"),
     @JsonProperty("no_leader")
     NO_LEADER(Scope.STREAM, Severity.DEGRADING, "no leader"),
+    @JsonProperty("no_raft_group")
+    NO_RAFT_GROUP(Scope.STREAM, Severity.DEGRADING, "running without a Raft group"),
     @JsonProperty("rest_silent")
     ONLY_EMPTY_REPLICAS_REACHABLE(Scope.STREAM, Severity.DEGRADING, "reachable replicas are empty"),
     @JsonProperty("not_there")
@@ -38,6 +40,8 @@ public enum ProblemKind {
     REPLICA_UNREACHABLE(Scope.STREAM, Severity.DEGRADING, "replica unreachable"),
     @JsonProperty("copies_differ")
     REPLICAS_DIFFER(Scope.STREAM, Severity.DEGRADING, "replicas differ"),
+    @JsonProperty("consumer_not_intact")
+    CONSUMER_NOT_INTACT(Scope.STREAM, Severity.DEGRADING, "consumer inconsistent"),
     @JsonProperty("former_member")
     STALE_PEER(Scope.STREAM, Severity.DEGRADING, "stale peer"),
     @JsonProperty("wrong_placement")
@@ -72,8 +76,6 @@ public enum ProblemKind {
     ONE_SITE(Scope.STREAM, Severity.NON_DEGRADING, "all replicas in one site"),
     @JsonProperty("consumer_overtaken")
     CONSUMER_OVERTAKEN(Scope.STREAM, Severity.NON_DEGRADING, "messages removed undelivered"),
-    @JsonProperty("consumer_not_intact")
-    CONSUMER_NOT_INTACT(Scope.STREAM, Severity.NON_DEGRADING, "consumer inconsistent"),
     @JsonProperty("not_heard")
     PARTIALLY_OBSERVED(Scope.STREAM, Severity.INCONCLUSIVE, "incomplete data"),
     @JsonProperty("leader_away")
@@ -101,6 +103,14 @@ public enum ProblemKind {
     STORAGE_LOW(Scope.CLUSTER, Severity.DEGRADING, "storage nearly full"),
     @JsonProperty("account_low")
     ACCOUNT_LOW(Scope.CLUSTER, Severity.DEGRADING, "account storage nearly full"),
+    @JsonProperty("account_expired")
+    ACCOUNT_EXPIRED(Scope.CLUSTER, Severity.DEGRADING, "account expired"),
+    @JsonProperty("account_deleted")
+    ACCOUNT_DELETED(Scope.CLUSTER, Severity.DEGRADING, "account deleted"),
+    @JsonProperty("account_not_loaded")
+    ACCOUNT_NOT_LOADED(Scope.CLUSTER, Severity.DEGRADING, "account expired or deleted"),
+    @JsonProperty("account_without_jetstream")
+    ACCOUNT_WITHOUT_JETSTREAM(Scope.CLUSTER, Severity.DEGRADING, "JetStream disabled for an account"),
     @JsonProperty("route_missing")
     ROUTE_MISSING(Scope.CLUSTER, Severity.DEGRADING, "route missing"),
     @JsonProperty("certificate_ends")
@@ -117,6 +127,8 @@ public enum ProblemKind {
     QUORUM_LOWERED(Scope.CLUSTER, Severity.NON_DEGRADING, "quorum lowered"),
     @JsonProperty("certificate_ends_soon")
     CERTIFICATE_EXPIRY_WARNING(Scope.CLUSTER, Severity.NON_DEGRADING, "certificate expires within 30 days"),
+    @JsonProperty("account_expiring")
+    ACCOUNT_EXPIRY_WARNING(Scope.CLUSTER, Severity.NON_DEGRADING, "account expires within 30 days"),
     @JsonProperty("link_lost")
     LINK_LOST(Scope.CLUSTER, Severity.NON_DEGRADING, "gateway or leaf node disconnected"),
     @JsonProperty("links_slow")

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import java.util.Comparator;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV211;
@@ -65,10 +66,30 @@ final class ReplicaChecks {
                     "The replicas differ although the stream is idle: %s.",
                     description);
         } else {
-            findings.addUnknown(IV209, CheckContext.subject(stream), """
+            findings.addUnconfirmed(IV209, context.subject(stream), """
                     The replicas differ (%s). This is normal while messages are being published; check again when
                     the stream is idle.""", description);
         }
+    }
+
+    /**
+     * Returns the servers whose replica differs from the one that most servers have. Among equally common ones, the most
+     * complete counts as right.
+     */
+    static List<ServerName> findDeviatingServers(StreamState stream) {
+        List<Replica> replicas = stream.now().replicas().stream()
+                .filter(replica -> stream.hasMember(replica.server()))
+                .toList();
+        Optional<Replica> mostCommon = replicas.stream()
+                .max(Comparator.comparingLong((Replica replica) -> replicas.stream()
+                                .filter(other -> hasSameMessages(replica, other))
+                                .count())
+                        .thenComparingLong(Replica::lastSequence)
+                        .thenComparingLong(Replica::messages));
+        return replicas.stream()
+                .filter(replica -> !hasSameMessages(replica, mostCommon.orElseThrow()))
+                .map(Replica::server)
+                .toList();
     }
 
     private static boolean hasSameMessages(Replica first, Replica second) {
@@ -136,6 +157,10 @@ final class ReplicaChecks {
                     The mirror is at sequence %s, but its origin `%s` is only at %s. The origin has lost messages,
                     and nothing is mirrored until it passes sequence %s. Keep this mirror, and create a new one
                     under another name.""", mirrorEnd, origin.name(), originEnd, mirrorEnd);
+        } else if (mirrorEnd > originEnd) {
+            findings.addUnconfirmed(IV211, context.subject(stream), """
+                The mirror is at sequence %s, but its origin `%s` is only at %s. This can be normal while messages
+                are being published.""", mirrorEnd, origin.name(), originEnd);
         }
     }
 
@@ -153,7 +178,7 @@ final class ReplicaChecks {
             StreamState current =
                     context.snapshot().stream(before.account(), before.name()).orElse(null);
             if (!context.membership().partiallyObserved(before.members()).isEmpty()) {
-                String subject = CheckContext.subject(before);
+                Finding.Subject subject = context.subject(before);
                 findings.addUnknown(
                         IV302, subject, "%sthe stream may have more messages.", context.uncertaintyPrefix());
                 if (current == null) {
@@ -170,7 +195,7 @@ final class ReplicaChecks {
             } else {
                 current.describeLossSince(before)
                         .ifPresent(t -> findings.addStreamProblem(IV302, MESSAGES_LOST, before, List.of(), "%s", t));
-                ConsumerChecks.compareWithBaseline(before, current, findings);
+                ConsumerChecks.compareWithBaseline(context, before, current, findings);
             }
         }
     }

@@ -200,32 +200,6 @@ final class ServerChecks {
                 with `storage: %s`.""", storage, details, storage);
     }
 
-    /** Checks the storage limits of accounts, against which every replica of a stream counts. */
-    static void checkAccountLimits(CheckContext context, FindingCollector findings) {
-        for (AccountSpec account : context.topology().source().access().accounts()) {
-            for (String storage : ServerState.STORAGE_TYPES) {
-                Bytes limit = storage.equals("memory")
-                        ? account.jetstream().maxMemory()
-                        : account.jetstream().maxFile();
-                long used = context.snapshot().streams().stream()
-                        .filter(s -> s.account().equals(account.name().text()))
-                        .filter(s -> s.config().storage().equals(storage))
-                        .flatMap(s -> s.now().replicas().stream())
-                        .mapToLong(StreamState.Replica::bytes)
-                        .sum();
-                if (limit != null
-                        && limit.count() > 0
-                        && used >= limit.count() / 100.0 * ServerState.NEARLY_FULL_PERCENT) {
-                    String subject = "account " + account.name();
-                    findings.addClusterProblem(
-                            IV401, ACCOUNT_LOW, subject, List.of(), """
-                            Account `%s` uses %s of the %s bytes that `max_%s` allows. At the limit, its streams
-                            reject writes.""", account.name(), used, limit.count(), storage);
-                }
-            }
-        }
-    }
-
     /** Warns of servers in very many Raft groups. Each group has its own log, and an election after each restart. */
     static void checkRaftGroupCount(CheckContext context, FindingCollector findings) {
         var groups = new TreeMap<ServerName, Integer>();

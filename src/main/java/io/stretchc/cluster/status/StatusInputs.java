@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import java.util.stream.Stream;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The intermediate results from which the state, the overview and the next steps are derived.
  *
+ * @param violations the findings that {@code verify} fails for the same snapshots
  * @param streams the streams with a problem that is not intended
  * @param duplicateProcesses for each name that several processes use, a description of the process that started last
  */
@@ -18,6 +20,7 @@ record StatusInputs(
         List<SiteStatus> sites,
         List<ServerStatus> servers,
         List<Problem> problems,
+        List<Finding> violations,
         IntendedState intended,
         List<StreamStatus> streams,
         List<String> duplicateProcesses,
@@ -58,6 +61,11 @@ record StatusInputs(
     /** Returns whether every problem is transient, harmless or inconclusive. */
     boolean hasNoDegradingProblem() {
         return problems.stream().noneMatch(problem -> problem.kind().isDegrading());
+    }
+
+    /** Returns the violations that rule out a healthy cluster. */
+    Stream<Finding> damage() {
+        return violations.stream().filter(finding -> finding.invariant().isRequiredForHealth());
     }
 
     boolean hasProblem(ProblemKind kind) {

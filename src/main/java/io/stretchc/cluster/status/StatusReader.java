@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
@@ -82,12 +83,24 @@ public final class StatusReader {
                 collectWarnings(inputs),
                 collectNextSteps(inputs, survey, commandSuffix, guidance),
                 inputs.splitBrain(),
+                AccountStatus.of(context),
                 overview);
+    }
+
+    /**
+     * Returns those of the findings of {@code verify} that {@code status} lists as expected until the failback.
+     *
+     * @param removedServers as in {@link Guidance}
+     */
+    public static Set<Finding> findExpected(
+            CheckContext context, List<Finding> findings, List<ServerName> removedServers) {
+        return IntendedState.of(context, serverStatuses(context), removedServers)
+                .findExplained(findings);
     }
 
     private static StatusInputs collectInputs(
             ResolvedTopology topology, Survey survey, @Nullable ClusterSnapshot baseline, Guidance guidance) {
-        var context = new CheckContext(topology, survey.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
+        var context = new CheckContext(topology, survey.snapshot(), survey.previous(), baseline, ConfigComparison.UNKNOWN);
         List<Problem> problems = HealthChecks.findProblems(context);
         List<ServerStatus> servers = serverStatuses(context);
         IntendedState intended = IntendedState.of(context, servers, guidance.removedServers());
@@ -101,6 +114,9 @@ public final class StatusReader {
                         .toList(),
                 servers,
                 problems,
+                HealthChecks.evaluateInvariants(context).stream()
+                        .filter(finding -> finding.verdict() == Verdict.BROKEN)
+                        .toList(),
                 intended,
                 new StreamStatusReader(context).read(unintended),
                 describeDuplicates(context),
@@ -135,6 +151,9 @@ public final class StatusReader {
         }
         next.addAll(guidance.steps());
         new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
+        if (guidance.steps().isEmpty()) {
+            ConfinedStreams.of(inputs).nextStep(commandSuffix).ifPresent(next::add);
+        }
         guidance.topologyEdits().forEach(edit -> next.add(NextStep.manual(edit)));
         if (next.isEmpty()) {
             next.add(NextStep.run(
@@ -247,11 +266,15 @@ public final class StatusReader {
                 .filter(problem -> !inputs.intended().explains(problem))
                 .filter(t -> t.kind().isClusterScoped() && !SHOWN_ELSEWHERE.contains(t.kind()))
                 .map(Problem::text);
-        Stream<String> gaps = context.snapshot().gaps().stream()
+        List<Gap> gaps = context.snapshot().gaps().stream()
                 .filter(g -> !isShownInTables(context, g))
-                .map(g -> "Incomplete data for " + Messages.sanitize(g.subject()) + ": "
-                        + Messages.sanitizeSentence(g.reason()));
-        return Stream.concat(clusterProblems, gaps).toList();
+                .toList();
+        return Stream.of(
+                        clusterProblems,
+                        ConfinedStreams.of(inputs).warning().stream(),
+                        DisplayedGaps.describe(context.snapshot(), gaps).stream().map(g -> "Incomplete data for " + g))
+                .flatMap(lines -> lines)
+                .toList();
     }
 
     /** Returns whether a gap is about a server that the tables show as unreachable, or that has been replaced. */

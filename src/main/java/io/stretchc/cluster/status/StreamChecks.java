@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import static io.stretchc.cluster.status.ProblemKind.NO_RAFT_GROUP;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV201;
@@ -87,6 +88,7 @@ final class StreamChecks {
     /** Returns whether enough of a stream was observed for the other checks to run. */
     static boolean canRunStreamChecks(CheckContext context, StreamState stream) {
         return !mayHaveUnobservedLeader(context, stream)
+                && !runsWithoutRaftGroup(stream)
                 && stream.members().stream().anyMatch(context.membership()::isAlive);
     }
 
@@ -106,7 +108,11 @@ final class StreamChecks {
                 && context.declaredStreams().find(stream).isEmpty()
                 && context.snapshot().meta().members().stream()
                         .anyMatch(m -> !context.membership().isKnownPeer(m.peer()));
-        if (mayHaveUnobservedLeader(context, stream)) {
+        if (runsWithoutRaftGroup(stream)) {
+            List<ServerName> servers = stream.now().replicas().stream().map(StreamState.Replica::server).toList();
+            findings.addStreamProblem(IV204, NO_RAFT_GROUP, stream.account(), stream.name(), servers, text("""
+                %s each run the stream without a Raft group, so it accepts no writes.""", servers));
+        } else if (mayHaveUnobservedLeader(context, stream)) {
             List<ServerName> unobserved = context.membership().partiallyObserved(members);
             findings.addStreamProblem(
                     IV201, PARTIALLY_OBSERVED, stream.account(), stream.name(), unobserved, text("""
@@ -209,13 +215,24 @@ final class StreamChecks {
                 members,
                 replicas,
                 cause);
-        findings.addUnknown(IV209, CheckContext.subject(stream), "Cannot be checked without a stream leader.");
+        findings.addUnknown(IV209, context.subject(stream), "Cannot be checked without a stream leader.");
         List<Member> unreachable = stream.members().stream()
                 .filter(context.membership()::isDownOrJetStreamDisabled)
                 .toList();
         if (!unreachable.isEmpty()) {
             findings.addConsequence(IV203, stream, "%s [is|are] unreachable.", unreachable);
         }
+    }
+
+    /**
+     * Returns whether several servers each run a replicated stream without a Raft group. They do so when its account
+     * becomes usable again, until they restart (2.10.27, 2.12.15, 2.15.4).
+     */
+    static boolean runsWithoutRaftGroup(StreamState stream) {
+        return stream.now().leader() == null
+                && stream.config().replicas() > 1
+                && stream.members().size() == 1
+                && stream.now().replicas().size() > 1;
     }
 
     private static String explainMissingLeader(CheckContext context, StreamState stream) {

@@ -31,6 +31,8 @@ public record StreamStatus(
         CATCHING_UP("catching up"),
         UNKNOWN("unknown"),
         WARNING("warning"),
+        /** All replicas are in one site. Hundreds of streams can be so, and a warning sums them up. */
+        ONE_SITE("one site"),
         OK("ok");
 
         private final String title;

@@ -26,6 +26,7 @@ record StreamStatusReader(CheckContext context) {
             ProblemKind.REPLICA_UNREACHABLE,
             ProblemKind.STREAM_MISSING,
             ProblemKind.PARTIALLY_OBSERVED,
+            ProblemKind.ONE_SITE,
             ProblemKind.LEADER_MISPLACED);
 
     private record Key(String account, String name) {}
@@ -59,7 +60,7 @@ record StreamStatusReader(CheckContext context) {
             details.add("leader's storage is full");
         }
         return new StreamStatus(
-                DisplayedNames.stream(key.account(), key.name()),
+                DisplayedNames.stream(context.snapshot().accountName(key.account()), key.name()),
                 conditions.first(),
                 stream == null ? 0 : countRunningPeers(stream),
                 configuredReplicas(key, stream),
@@ -74,13 +75,14 @@ record StreamStatusReader(CheckContext context) {
         boolean hasQuorum = stream != null && faultTolerance(stream) >= 0;
         return switch (kind) {
             case LEADER_BEHIND, MESSAGES_LOST, ONLY_EMPTY_REPLICAS_REACHABLE -> Condition.DATA_AT_RISK;
-            case NO_REACHABLE_REPLICA, NOT_SERVED, REPLICAS_INACCESSIBLE -> Condition.OFFLINE;
+            case NO_REACHABLE_REPLICA, NOT_SERVED, REPLICAS_INACCESSIBLE, NO_RAFT_GROUP -> Condition.OFFLINE;
             case NO_LEADER -> hasQuorum ? Condition.NO_LEADER : Condition.NO_QUORUM;
             case REPLICA_UNREACHABLE -> hasQuorum ? Condition.DEGRADED : Condition.NO_QUORUM;
             case STREAM_MISSING -> Condition.MISSING;
             case WRONG_PLACEMENT, TAG_SHARED, ON_FALLBACK, ON_TEMPORARY_TAGS, CONFIG_DIFFERS -> Condition.DRIFTED;
             case CATCHING_UP -> Condition.CATCHING_UP;
             case PARTIALLY_OBSERVED -> Condition.UNKNOWN;
+            case ONE_SITE -> Condition.ONE_SITE;
             case LEADER_MISPLACED -> Condition.OK;
             default -> kind.isNonDegrading() ? Condition.WARNING : Condition.DEGRADED;
         };

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import org.jspecify.annotations.Nullable;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -14,8 +15,18 @@ import java.util.Optional;
  *
  * @param partitions never empty; the first is that of the server to which the command connected
  * @param unqueried servers outside these partitions that accept connections, but could not be queried
+ * @param previous a snapshot from moments before, which shows whether a stream is idle; null if there is none
  */
-public record Survey(ResolvedTopology topology, List<Partition> partitions, List<Unqueried> unqueried) {
+public record Survey(ResolvedTopology topology, List<Partition> partitions, List<Unqueried> unqueried, @Nullable ClusterSnapshot previous) {
+    public Survey(ResolvedTopology topology, List<Partition> partitions, List<Unqueried> unqueried) {
+        this(topology, partitions, unqueried, null);
+    }
+
+    /** Returns this survey together with a snapshot that was taken moments before it. */
+    public Survey after(ClusterSnapshot earlier) {
+        return new Survey(topology, partitions, unqueried, earlier);
+    }
+
     /**
      * A running server that could not be queried.
      *

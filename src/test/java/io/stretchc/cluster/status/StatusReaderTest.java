@@ -634,18 +634,55 @@ final class StatusReaderTest {
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ONE_SITE);
     }
 
-    /** A recovery placed the stream in one site, and its original placement is not recorded. */
     @Test
-    void undeclaredStreamPlacedInOneSiteIsReportedWithARemedy() {
+    void hundredsOfStreamsInOneSiteAreOneWarningWithOneRemedy() {
+        ClusterStatus status = withConfinedStreams(200).status();
+
+        assertThat(status.headline()).endsWith("200 streams have all replicas in one site");
+        assertThat(status.warnings()).hasSize(1);
+        assertThat(status.nextSteps()).singleElement().satisfies(step -> assertThat(step.command())
+                .startsWith("stretchc plan --rebalance "));
+    }
+
+    @Test
+    void streamsInOneSiteAreNotMentionedWhileAServerIsUnreachable() {
+        ClusterStatus status = withConfinedStreams(2).killed("emea_3").status();
+
+        assertThat(status.headline()).doesNotContain("one site");
+        assertThat(status.warnings()).isEmpty();
+    }
+
+    private static World withConfinedStreams(int count) {
+        World world = World.healthy();
+        for (int i = 0; i < count; i++) {
+            var stream = new World.Stream("us_1", "us_2", "us_3");
+            stream.placement = List.of();
+            world.with("near" + i, stream);
+        }
+        return world;
+    }
+
+    @Test
+    void streamWhosePlacementAsksForOneSiteIsNotReported() {
         var stream = new World.Stream("us_1", "us_2", "us_3");
         stream.placement = List.of("dc:1");
-        ClusterStatus status = World.healthy().with("near", stream).status();
 
-        assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(status.streamProblems())
-                .singleElement()
-                .returns(ProblemKind.ONE_SITE, Problem::kind)
-                .satisfies(t -> assertThat(t.text()).contains("`dc:1`", "`nats stream edit near --tag=ha:"));
+        assertThat(World.healthy().with("near", stream).status().streamProblems())
+                .isEmpty();
+    }
+
+    /** A failover may have placed the stream in one site, and 2.9 cannot record the original placement. */
+    @Test
+    void undeclaredStreamPlacedInOneSiteIsReportedWithoutStreamMetadata() {
+        var stream = new World.Stream("us_1", "us_2", "us_3");
+        stream.placement = List.of("dc:1");
+        World world = World.healthy().with("near", stream);
+        world.server("us_1").version = "2.9.25";
+        ClusterStatus status = world.status();
+
+        assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ONE_SITE);
+        assertThat(status.nextSteps())
+                .anySatisfy(step -> assertThat(step.command()).startsWith("nats stream edit near --tag=ha:"));
         expectWordingOfStreamProblems(status);
     }
 

@@ -1,5 +1,7 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.AccountState;
+import java.time.Instant;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.Census;
@@ -40,6 +42,7 @@ public final class World {
     private final List<String> claims = new ArrayList<>();
     private final List<Gap> gaps = new ArrayList<>();
     private final List<String> offline = new ArrayList<>();
+    private final List<AccountState> accounts = new ArrayList<>();
     private String cluster = "STRETCH";
     private int size = 6;
     private boolean rescue;
@@ -260,6 +263,12 @@ public final class World {
         return this;
     }
 
+    /** Adds an account of a cluster in operator mode. */
+    public World account(String id, String name, AccountState.Status status, @Nullable Instant expires) {
+        accounts.add(new AccountState(id, name, status, expires, List.of(), List.of()));
+        return this;
+    }
+
     public World gap(String subject, String reason) {
         gaps.add(new Gap(subject, reason));
         return this;
@@ -280,7 +289,7 @@ public final class World {
                         .toList(),
                 now);
         partitioned.forEach(n -> states.add(greeted(n)));
-        return new ClusterSnapshot(cluster, "hub", states, meta, all, gaps);
+        return new ClusterSnapshot(cluster, "hub", states, meta, all, gaps, accounts);
     }
 
     /** A server that is only known from its greeting. */

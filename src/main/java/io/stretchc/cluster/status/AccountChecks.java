@@ -1,0 +1,133 @@
+package io.stretchc.cluster.status;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import static io.stretchc.cluster.status.FindingCollector.text;
+import static io.stretchc.cluster.status.Invariant.IV401;
+import static io.stretchc.cluster.status.Invariant.IV409;
+
+import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.Bytes;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks that the accounts that have streams can be used, and are within their limits. */
+final class AccountChecks {
+    private static final int EXPIRY_WARNING_DAYS = 30;
+
+    private AccountChecks() {}
+
+    /** Returns the accounts of a cluster in operator mode that have streams, whether or not those run. */
+    static List<AccountState> withStreams(CheckContext context) {
+        Set<String> ids =
+                context.snapshot().streams().stream().map(StreamState::account).collect(Collectors.toSet());
+        return context.snapshot().accounts().stream()
+                .filter(account -> ids.contains(account.id())
+                        || account.hasStoppedStreams())
+                .toList();
+    }
+
+    static void checkUsable(CheckContext context, FindingCollector findings) {
+        ClusterSnapshot snapshot = context.snapshot();
+        if (!snapshot.accounts().isEmpty() && snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup()) {
+            findings.addUnknown(IV409, "accounts", "Deleted accounts cannot be detected without a meta leader.");
+        }
+        for (AccountState account : withStreams(context)) {
+            String name = context.snapshot().accountName(account.id());
+            String names = account.stoppedStreams().isEmpty() ? "" : " (" + DisplayedNames.list(account.stoppedStreams()) + ")";
+            String stopped = "Its streams" + names + " are stopped, and their data is still on the servers.";
+            switch (account.status()) {
+                case ACTIVE -> {}
+                case EXPIRED ->
+                    findings.addAccountProblem(IV409, ProblemKind.ACCOUNT_EXPIRED, account.id(), text("""
+                        Account `%s` has expired%s. Its clients are refused, and a server that restarts no longer runs
+                        its streams.""", name, describeExpiry(account)));
+                case DELETED ->
+                    findings.addAccountProblem(
+                            IV409,
+                            ProblemKind.ACCOUNT_DELETED,
+                            account.id(),
+                            text("Account `%s` was deleted. %s", name, stopped));
+                case JETSTREAM_DISABLED ->
+                    findings.addAccountProblem(
+                            IV409,
+                            ProblemKind.ACCOUNT_WITHOUT_JETSTREAM,
+                            account.id(),
+                            text("The JWT of account `%s` no longer enables JetStream. %s", name, stopped));
+                case NOT_LOADED ->
+                    findings.addAccountProblem(IV409, ProblemKind.ACCOUNT_NOT_LOADED, account.id(), text("Account `%s` has expired or was deleted: the servers cannot load it. %s", name, stopped));
+            }
+        }
+    }
+
+    private static String describeExpiry(AccountState account) {
+        return account.expires() == null ? "" : " (" + account.expires() + ")";
+    }
+
+    /** Warns in one line of the accounts that expire soon, by the servers' clocks. */
+    static void checkExpiry(CheckContext context, FindingCollector findings) {
+        Optional<Instant> horizon = context.membership().responding().stream()
+                .flatMap(server -> Stream.ofNullable(server.now().links()))
+                .map(links -> OffsetDateTime.parse(links.serverTime()).toInstant())
+                .max(Comparator.naturalOrder())
+                .map(now -> now.plus(Duration.ofDays(EXPIRY_WARNING_DAYS)));
+        List<AccountState> expiring = withStreams(context).stream()
+                .filter(account -> account.isActive() && account.expires() != null)
+                .filter(account -> horizon.filter(expiryOf(account)::isBefore).isPresent())
+                .sorted(Comparator.comparing(AccountChecks::expiryOf))
+                .toList();
+        if (!expiring.isEmpty()) {
+            findings.addClusterProblem(
+                    null,
+                    ProblemKind.ACCOUNT_EXPIRY_WARNING,
+                    "accounts",
+                    List.of(),
+                    "%s [account expires|accounts expire] within %s days (earliest: %s): %s.",
+                    expiring.size(),
+                    EXPIRY_WARNING_DAYS,
+                    expiryOf(expiring.get(0)),
+                    DisplayedNames.list(expiring.stream()
+                            .map(account -> context.snapshot().accountName(account.id()))
+                            .toList()));
+        }
+    }
+
+    private static Instant expiryOf(AccountState account) {
+        return Objects.requireNonNull(account.expires());
+    }
+
+    /** Checks the storage limits of accounts, against which every replica of a stream counts. */
+    static void checkDeclaredLimits(CheckContext context, FindingCollector findings) {
+        for (AccountSpec account : context.topology().source().access().accounts()) {
+            for (String storage : ServerState.STORAGE_TYPES) {
+                Bytes limit = storage.equals("memory")
+                        ? account.jetstream().maxMemory()
+                        : account.jetstream().maxFile();
+                long used = context.snapshot().streams().stream()
+                        .filter(s -> s.account().equals(account.name().text()))
+                        .filter(s -> s.config().storage().equals(storage))
+                        .flatMap(s -> s.now().replicas().stream())
+                        .mapToLong(StreamState.Replica::bytes)
+                        .sum();
+                if (limit != null
+                        && limit.count() > 0
+                        && used >= limit.count() / 100.0 * ServerState.NEARLY_FULL_PERCENT) {
+                    String id = account.name().text();
+                    findings.addAccountProblem(IV401, ProblemKind.ACCOUNT_LOW, id, text("""
+                        Account `%s` uses %s of the %s bytes that `max_%s` allows. At the limit, its streams
+                        reject writes.""", context.snapshot().accountName(id), used, limit.count(), storage));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.stretchc.cluster.status;
+
+import static io.stretchc.cluster.status.DisplayedArgument.quote;
+
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Says how to repair the replicas, consumers and mirrors that no plan repairs. Each kind of damage gets one step, for
+ * the first stream that has it. There are none while a server is missing, which may hold what seems to be lost.
+ */
+record DamageAdvisor(StatusInputs inputs) {
+    List<NextStep> steps() {
+        var steps = new ArrayList<NextStep>();
+        if (inputs.intended().lost().containsAll(inputs.membership().unreachable())
+                && inputs.membership().partiallyObserved().isEmpty()) {
+            List<ServerName> withoutGroups = inputs.serversWith(ProblemKind.NO_RAFT_GROUP);
+            if (!withoutGroups.isEmpty()) {
+                steps.add(NextStep.manual(Messages.format("""
+                    Restart %s, one at a time. Servers do not create the Raft groups of an account that becomes usable
+                    again while they run.""", withoutGroups)));
+            }
+            adviseFirst(ProblemKind.REPLICAS_DIFFER, this::rebuildReplica).ifPresent(steps::add);
+            adviseFirst(ProblemKind.CONSUMER_UNAVAILABLE, this::deleteLostConsumer)
+                    .ifPresent(steps::add);
+            adviseFirst(ProblemKind.CONSUMER_NOT_INTACT, this::recreateConsumer).ifPresent(steps::add);
+            adviseFirst(ProblemKind.AHEAD_OF_ORIGIN, this::replaceMirror).ifPresent(steps::add);
+        }
+        return steps;
+    }
+
+    private Optional<NextStep> adviseFirst(ProblemKind kind, Function<StreamState, Optional<NextStep>> advice) {
+        return inputs.problems().stream()
+                .filter(problem -> problem.kind() == kind)
+                .flatMap(problem -> inputs.context().snapshot().stream(problem.account(), problem.stream()).stream())
+                .flatMap(stream -> advice.apply(stream).stream())
+                .findFirst();
+    }
+
+    /** This needs neither a spare server, nor credentials for the account, nor another replica tier. */
+    private Optional<NextStep> rebuildReplica(StreamState stream) {
+        List<ServerName> deviating = ReplicaChecks.findDeviatingServers(stream);
+        if (deviating.isEmpty()) {
+            return Optional.empty();
+        }
+        String directory = "jetstream/" + stream.account() + "/streams/" + stream.name();
+        String discard = stream.config().isMemoryStorage()
+                ? ""
+                : ", move the directory " + quote(directory) + " out of its store and keep it";
+        return Optional.of(NextStep.manual(Messages.format("""
+            Rebuild the replica of %s on `%s`, which differs from the most common one: stop that server%s, and start
+            it again. It then copies the stream from the leader.""", pathOf(stream), deviating.get(0), discard)));
+    }
+
+    private Optional<NextStep> deleteLostConsumer(StreamState stream) {
+        return ConsumerChecks.findLost(inputs.context(), stream).stream()
+                .findFirst()
+                .map(consumer -> asOwner(
+                        stream,
+                        Messages.format("""
+                            Consumer `%s` of %s must be deleted, and then created again by its application.""", consumer.name(), pathOf(stream)),
+                        "nats consumer rm --force " + arguments(stream, consumer)));
+    }
+
+    private Optional<NextStep> recreateConsumer(StreamState stream) {
+        return stream.consumers().stream()
+                .filter(consumer -> hasViolation(Invariant.IV210, stream, consumer))
+                .filter(consumer -> ConsumerChecks.hasImpossiblePosition(stream, consumer))
+                .findFirst()
+                .map(consumer -> asOwner(
+                        stream,
+                        Messages.format("""
+                            Consumer `%s` of %s skips messages until it is recreated. It then starts again by its
+                            deliver policy.""", consumer.name(), pathOf(stream)),
+                        "nats consumer info " + arguments(stream, consumer) + " --json > consumer.json"
+                                + " && nats consumer rm --force " + arguments(stream, consumer)
+                                + " && nats consumer add " + quote(stream.name()) + " --config consumer.json"));
+    }
+
+    private boolean hasViolation(Invariant invariant, StreamState stream, ConsumerState consumer) {
+        Finding.Subject subject = inputs.context().subject(stream, consumer);
+        return inputs.violations().stream()
+                .anyMatch(finding -> finding.invariant() == invariant && finding.about().equals(subject));
+    }
+
+    private Optional<NextStep> replaceMirror(StreamState stream) {
+        return stream.config()
+                .mirror()
+                .map(origin -> asOwner(
+                        stream,
+                        Messages.format("""
+                            Mirror %s has messages that its origin has lost. Create a new mirror, and delete the old
+                            one when they are saved.""", pathOf(stream)),
+                        "nats stream add " + quote(stream.name() + "_NEW") + " --mirror " + quote(origin)
+                                + " --replicas " + stream.config().replicas() + " --defaults"));
+    }
+
+    private NextStep asOwner(StreamState stream, String text, String command) {
+        String account = Messages.quote(inputs.context().snapshot().accountName(stream.account()));
+        String who = inputs.context().snapshot().accountsWithoutCredentials().contains(stream.account())
+                ? "Ask the owner of account " + account + " to run:"
+                : "As a user of account " + account + ", run:";
+        return NextStep.run(NextStep.Kind.MANUAL, text + " " + who, command);
+    }
+
+    private String pathOf(StreamState stream) {
+        return DisplayedNames.stream(inputs.context().snapshot().accountName(stream.account()), stream.name());
+    }
+
+    private static String arguments(StreamState stream, ConsumerState consumer) {
+        return quote(stream.name()) + " " + quote(consumer.name());
+    }
+}
