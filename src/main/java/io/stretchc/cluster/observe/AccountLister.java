@@ -2,6 +2,7 @@ package io.stretchc.cluster.observe;
 
 import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;
@@ -32,16 +33,18 @@ final class AccountLister {
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final SortedMap<String, ClusterQuery> accounts;
+    private final boolean lacksQuorum;
     private final Duration requestTimeout;
     private final Duration batchTimeout;
     private final Duration confirmationTimeout;
 
     /**
-     * Prepares the requests.
-     *
-     * @param hasMetaLeader without a meta leader there are no replies, and waiting for them would prolong the outage
+     * Prepares the requests. Without a meta leader there are no replies, and waiting for them would prolong the outage.
+     * So the wait is short, and nothing is requested while too few servers respond to elect a leader.
      */
-    AccountLister(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, boolean hasMetaLeader) {
+    AccountLister(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, MetaGroup meta, int respondingServers) {
+        boolean hasMetaLeader = !meta.now().claims().isEmpty();
+        this.lacksQuorum = !hasMetaLeader && respondingServers < meta.majority();
         this.accounts = accounts;
         this.requestTimeout = hasMetaLeader ? timeouts.request() : Timeouts.min(timeouts.request(), SHORT_TIMEOUT);
         this.batchTimeout = timeouts.perServer();
@@ -232,6 +235,10 @@ final class AccountLister {
     private SortedMap<String, SortedSet<String>> listStreams(Collection<Gap> gaps) {
         var streams = new TreeMap<String, SortedSet<String>>();
         accounts.forEach((account, query) -> {
+            if (lacksQuorum) {
+                gaps.add(Gap.ofAccount(account, "cannot list its streams: the meta group has no quorum"));
+                return;
+            }
             try {
                 streams.put(account, JetStreamList.readNames(query, "STREAM.NAMES", "streams", requestTimeout));
             } catch (QueryFault | ListingException e) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
@@ -163,10 +164,8 @@ public final class Observer {
         var firstReading = new StreamCollector();
         var reports = new ArrayList<>(withoutStoppedServers(reader.readAll(responding, firstReading)));
 
-        boolean hasMetaLeader = !RaftGroupParser.assembleMetaGroup(reports, domain)
-                .now()
-                .claims()
-                .isEmpty();
+        MetaGroup meta = RaftGroupParser.assembleMetaGroup(reports, domain);
+        boolean hasMetaLeader = !meta.now().claims().isEmpty();
         Set<String> peers = reports.stream().map(r -> r.state().peer()).collect(Collectors.toSet());
         AccountLister.ReplicaSource readAgain = () -> {
             var secondReading = new StreamCollector();
@@ -185,7 +184,7 @@ public final class Observer {
         try {
             Future<List<AccountState>> reading = background.submit(
                     () -> new AccountReader(system, timeouts, accountServers, gaps).read(hasMetaLeader));
-            result = new AccountLister(accounts, timeouts, hasMetaLeader)
+            result = new AccountLister(accounts, timeouts, meta, responding.size())
                     .read(firstReading, hasMetaLeader && readsConfigurations ? peers : null, gaps, readAgain);
             accountStates = Threads.await(
                     reading, QueryFault.class, () -> QueryFault.lost("Interrupted while querying the servers."));

@@ -653,6 +653,17 @@ final class ObserverTest {
     }
 
     @Test
+    void streamsAreNotRequestedWhileTooFewServersRespondToElectAMetaLeader() throws QueryFault {
+        var answer = new ClusterQuery.Reply.Answer("{\"total\":1,\"streams\":[\"S\"]}");
+
+        ClusterSnapshot snapshot =
+                Snapshots.of(new Leaderless("2.10.27"), new TreeMap<>(Map.of("A", new Account(answer, answer))));
+
+        assertThat(snapshot.streams()).isEmpty();
+        assertThat(snapshot.gaps()).anyMatch(g -> g.isAboutAccount("A"));
+    }
+
+    @Test
     void consumersThatCannotBeListedAreAGap() throws QueryFault {
         ClusterSnapshot snapshot = withAccount(new ClusterQuery.Reply.TimedOut());
 
