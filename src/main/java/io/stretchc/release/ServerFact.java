@@ -34,6 +34,10 @@ public enum ServerFact {
     MISSING_REPLICAS_REFILLED,
     /** STREAM.PEER.REMOVE that finds no other server (503/10075) leaves the replicas as they are. */
     FAILED_REMAP_CHANGES_NOTHING,
+    /** SERVER.REMOVE drops the server from every stream, even if no other can take its place. */
+    REMOVED_SERVER_ALWAYS_DROPPED,
+    /** The consumers of a stream with one replica keep their positions when it moves. */
+    SINGLE_REPLICA_MOVE_KEEPS_CONSUMERS,
     /** STREAM.PEER.REMOVE takes a peer id. */
     STREAM_PEER_REMOVED_BY_ID,
     /** A stream takes all messages of its source once more when the source is restored. */

@@ -266,7 +266,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     @Override
     public List<PlanChange> moveConsumerLeaders(MoveConsumerLeaders action) {
-        return moveLeader("consumer leaders of " + plan.displayName(action.stream()), action.preferredLeaders());
+        return moveLeader("consumer leaders of " + plan.displayName(action.stream()), action.preferredServers());
     }
 
     @Override

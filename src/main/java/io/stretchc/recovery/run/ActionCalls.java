@@ -326,7 +326,7 @@ record ActionCalls(
 
     @Override
     public Optional<Call> moveConsumerLeaders(MoveConsumerLeaders action) {
-        return leaderCalls().transferConsumerLeaders(action.stream(), action.preferredLeaders());
+        return leaderCalls().transferConsumerLeaders(action.stream(), action.preferredServers());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.recovery.plan.OwnerTask;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
@@ -39,6 +40,7 @@ final class StepOrderCheck extends SafetyCheck {
             checkLeaderWasMovedAway(action(), before());
             checkAwaitedReplicas(action());
             checkCredentials(action());
+            checkMetaLeaderIsChosen(action());
             checkRemovalIsIntended(action(), before());
         }
         checkOneChangeAtATime();
@@ -221,6 +223,24 @@ final class StepOrderCheck extends SafetyCheck {
         action.requiredAccount()
                 .filter(trace.owners().accountsWithoutCredentials()::contains)
                 .ifPresent(account -> report(ViolationCause.CREDENTIALS_MISSING, action.describe() + " needs the credentials of account " + account));
+    }
+
+    /**
+     * Up to 2.14, whether a stream without a successor drops a removed peer depends on the meta leader. The winner of an
+     * election is random, so a plan that counts on the drop must choose the leader.
+     */
+    private void checkMetaLeaderIsChosen(Action action) {
+        if (action.removedMetaPeer() == null || step >= trace.completedSteps() || before().generation() == Generation.RESCUE || metaLeaderCandidates.size() == 1) {
+            return;
+        }
+        for (StreamGroup stream : before().streams().values()) {
+            StreamGroup afterwards = after().stream(stream.id());
+            boolean dropsPeer = afterwards != null && afterwards.peers().size() < Math.min(stream.peers().size(), stream.replicas());
+            if (dropsPeer && stream.leader() == null && trace.owners().streams().get(stream.id()) == OwnerTask.State.UNDER_REPLICATED) {
+                report(ViolationCause.META_LEADER_NOT_CHOSEN, stream.id(),
+                        action.describe() + " gives " + stream.id() + " a quorum only if the meta leader has its replica");
+            }
+        }
     }
 
     private void checkAwaitedReplicas(Action action) {

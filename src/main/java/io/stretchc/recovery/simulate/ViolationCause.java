@@ -31,6 +31,9 @@ public enum ViolationCause {
     /** The step needs the credentials of an account for which the plan has none. */
     CREDENTIALS_MISSING(SafetyRule.WORKS),
 
+    /** A stream regains its quorum only under some meta leaders, and the plan has not chosen one. */
+    META_LEADER_NOT_CHOSEN(SafetyRule.WORKS),
+
     /** The stream does not exist. */
     STREAM_MISSING(SafetyRule.WORKS),
     /** The stream has no leader, or too few replicas for the request. */

@@ -12,12 +12,12 @@ import java.util.EnumSet;
  * replica on such a server is left alone.
  */
 @JsonTypeName("move_consumer_leaders")
-public record MoveConsumerLeaders(StreamId stream, @JsonProperty("preferred") List<ServerName> preferredLeaders)
+public record MoveConsumerLeaders(StreamId stream, @JsonProperty("preferred") List<ServerName> preferredServers)
         implements StreamAction {
 
     @Override
     public String title() {
-        return "Move the consumer leaders of " + stream.title() + " to " + NameLists.joinAlternatives(preferredLeaders);
+        return "Move the consumer leaders of " + stream.title() + " to " + NameLists.joinAlternatives(preferredServers);
     }
 
     @Override
@@ -37,7 +37,7 @@ public record MoveConsumerLeaders(StreamId stream, @JsonProperty("preferred") Li
 
     @Override
     public Object equivalenceKey() {
-        return List.of(MoveConsumerLeaders.class, preferredLeaders);
+        return List.of(MoveConsumerLeaders.class, preferredServers);
     }
 
     @Override

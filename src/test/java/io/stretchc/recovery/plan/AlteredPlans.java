@@ -41,7 +41,12 @@ public final class AlteredPlans {
                 plan.consumers(),
                 plan.pointOfNoReturn(),
                 plan.warnings(),
-                steps);
+                steps,
+                plan.accounts());
+    }
+
+    public static Plan accounts(Plan plan, List<PlanAccount> accounts) {
+        return new Plan(plan.scenario(), plan.cluster(), plan.version(), plan.topology(), plan.snapshot(), plan.strategy(), plan.losses(), plan.consumers(), plan.pointOfNoReturn(), plan.warnings(), plan.steps(), accounts);
     }
 
     public static Step action(Step step, Action action) {

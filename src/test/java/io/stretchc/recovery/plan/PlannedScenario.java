@@ -26,7 +26,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             "recover-scattered",
             "recover-copied",
             "recover-scaled",
-            "bridge",
+ "recover-tenants", "rebalance", "bridge",
             "restore",
             "restore-same-names",
             "return",
@@ -67,6 +67,8 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, new Scenario.Recover(US), null));
                 yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan);
             }
+            case "recover-tenants" -> withTenants(word, Tenants.lostSite(version), new Scenario.Recover(US));
+            case "rebalance" -> withTenants(word, Tenants.crowded(version), new Scenario.Rebalance());
             case "bridge" -> lost(word, version, LostSite.planned(bridge(version)));
             case "restore" -> after(word, AfterRecovery.recovered(version), new Scenario.Restore(US));
             case "restore-same-names" -> after(word, AfterRecovery.recovered(version), new Scenario.Restore(US, true));
@@ -127,6 +129,10 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
 
     private static PlannedScenario lost(String word, String version, Plan plan) {
         return new PlannedScenario(word, LostSite.world(version), LostSite.RICH, plan);
+    }
+
+    private static PlannedScenario withTenants(String word, io.stretchc.cluster.status.World seen, Scenario scenario) {
+        return new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, Tenants.plan(seen, scenario));
     }
 
     private static PlanResult bridge(String version) {

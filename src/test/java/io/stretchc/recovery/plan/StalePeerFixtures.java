@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import java.util.stream.Stream;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
@@ -56,5 +57,12 @@ public final class StalePeerFixtures {
 
     public static Plan purge(String version) {
         return LostSite.planned(LostSite.result(traces(version), LostSite.RICH, new Scenario.Purge(), null));
+    }
+
+/** An arbiter that joined while {@code foo} lacked a peer has one of its replicas, and comes last among them. */
+    public static World arbiterWithReplica(String version) {
+        World world = World.healthy().joined("us_4");
+        Stream.concat(ALL.stream(), Stream.of("us_4")).forEach(server -> world.server(server).version = version);
+        return world.with("foo", new World.Stream("emea_1", "us_1", "us_4"));
     }
 }

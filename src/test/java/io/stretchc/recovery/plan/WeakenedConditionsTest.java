@@ -23,6 +23,10 @@ class WeakenedConditionsTest {
     private static final Set<String> IMPLIED = Set.of(
             "await_members: meta_led of [meta_led, meta_current]",
             "await_stream: stream_off of [stream_whole, stream_off]",
+            "await_stream: stream_off of [stream_current, stream_off]",
+            "await_stream: stream_off of [new_peers_filled, stream_off]",
+            // the model moves a replica at once, so the step before the wait shows it
+            "await_stream: replicas_leaving of [stream_whole, replicas_leaving]",
             "recreate_stream: stream_tagged of [stream_tagged, stream_whole]",
             "restart_server: meta_current of [restarted, meta_current, majority_without]",
             "restart_server: majority_without of [restarted, meta_current, majority_without]",

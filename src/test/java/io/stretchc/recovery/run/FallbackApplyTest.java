@@ -1,5 +1,11 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.simulate.World;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.StalePeerFixtures;
 import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,14 +39,16 @@ class FallbackApplyTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
     void aStreamLeaderStepsDownBeforeItsReplicaIsRemoved(String version) throws Exception {
-        var run = SimulatedRun.of("home", version);
+        var seen = StalePeerFixtures.arbiterWithReplica(version);
+        Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, new Scenario.Purge(), null));
+        var run = new SimulatedRun(new PlannedScenario("purge", World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan));
         run.cluster().elects(new StreamId("APP", "foo"));
-        assertThat(run.cluster().leader(new StreamId("APP", "foo"))).isEqualTo(new ServerName("us_3"));
+        assertThat(run.cluster().leader(new StreamId("APP", "foo"))).isEqualTo(new ServerName("us_4"));
 
         run.runToEnd();
 
         List<String> calls = run.cluster().calls();
-        int removal = calls.indexOf("$JS.API.STREAM.PEER.REMOVE.foo {\"peer\":\"us_3\"}");
+        int removal = calls.indexOf("$JS.API.STREAM.PEER.REMOVE.foo {\"peer\":\"us_4\"}");
         assertThat(run.violations()).isEmpty();
         assertThat(removal).isPositive();
         assertThat(calls.get(removal - 1)).startsWith("$JS.API.STREAM.LEADER.STEPDOWN.foo");

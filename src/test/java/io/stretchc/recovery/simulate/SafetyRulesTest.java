@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import static org.awaitility.Awaitility.await;
 import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -539,8 +540,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.END,
                 end,
-                causedBy(ViolationCause.STREAM_NOT_WRITABLE, "foo"),
-                withoutFoo.toArray(Action[]::new));
+                causedBy(ViolationCause.STREAM_UNDER_REPLICATED, "foo"), withoutFoo.toArray(Action[]::new));
         assertViolates(
                 lost("2.10.27"),
                 SafetyRule.END,

@@ -81,8 +81,8 @@ public abstract class AbstractScenarioPlanner {
         this.scenario = scenario;
         placements = new PlacementSearch(context, finalHostTags);
         steps = new PlanBuilder(context);
-        moves = new StreamMoves(context, steps, placements);
         limits = new AccountLimits(context);
+        moves = new StreamMoves(context, steps, placements, limits);
     }
 
     /** Runs the planner. Call it once. */
@@ -130,7 +130,7 @@ public abstract class AbstractScenarioPlanner {
 
     /** Adds restarts, during which streams with two replicas have a third, because they need both to accept writes. */
     protected final void withThirdReplicas(Runnable addRestarts) {
-        List<StreamAssessment> twoReplicaStreams = context.streams(stream -> stream.replicas() == 2 && canScale(stream, 3)).toList();
+        List<StreamAssessment> twoReplicaStreams = context.streams(stream -> stream.replicas() == 2 && limits.tryReserveScaling(stream, 3)).toList();
         Set<StreamAssessment> scaled = Set.copyOf(twoReplicaStreams);
         List<String> interrupted = context.streamPaths(stream -> stream.replicas() == 2 && !scaled.contains(stream));
         if (!interrupted.isEmpty()) {
@@ -151,11 +151,6 @@ public abstract class AbstractScenarioPlanner {
                 moves.scale(stream, 2, "Restores the original number of replicas.");
             }
         }
-    }
-
-    /** Returns whether the plan can give a stream this many replicas. If so, they count against its account's limits. */
-    protected final boolean canScale(StreamAssessment stream, int replicas) {
-        return context.hasCredentialsFor(stream.id()) && limits.reserveScaling(stream.state(), replicas).isEmpty();
     }
 
     /** Waits until each of these streams is fully replicated. */

@@ -46,6 +46,8 @@ final class ConsumerLosses {
     // What the steps of the plan do
     private final Set<StreamId> streamsWithNewPeers = new HashSet<>();
     private final Set<StreamId> streamsLosingRunningPeer = new HashSet<>();
+    private final Set<StreamId> scaledStreams = new HashSet<>();
+    private final Set<StreamId> streamsMovedUnscaled = new HashSet<>();
     private final Set<StreamId> recreatedStreams = new HashSet<>();
     private final Set<StreamId> restoredStreams = new HashSet<>();
     private final Set<ServerName> removedServers = new HashSet<>();
@@ -74,6 +76,11 @@ final class ConsumerLosses {
         } else if (action.is(CHANGES_REPLICAS) || removedPeer != null) {
             streamsWithNewPeers.add(stream);
         }
+        if (action.configuredReplicas().isPresent()) {
+            scaledStreams.add(stream);
+        } else if (action.is(CHANGES_REPLICAS) && !scaledStreams.contains(stream)) {
+            streamsMovedUnscaled.add(stream);
+        }
         if (removedPeer != null && reachablePeerIds.contains(removedPeer.id())) {
             streamsLosingRunningPeer.add(stream);
         }
@@ -85,6 +92,7 @@ final class ConsumerLosses {
         for (StreamState stream : context.snapshot().streams()) {
             if (stream.members().stream().anyMatch(this::isReachable) || isRecreatedOrRestored(stream)) {
                 findReassignedConsumers(stream).ifPresent(losses::add);
+                findConsumersAtRiskInMove(stream).ifPresent(losses::add);
                 losses.addAll(findUnavailableConsumers(stream));
             }
         }
@@ -129,6 +137,17 @@ final class ConsumerLosses {
                 leaves its stream. To keep its position, first run `nats consumer edit --replicas=%s %s`.""",
                 replicas, ShellWord.joinQuoted(stream.name(), consumers.get(0).name()));
         return Optional.of(entry(stream, consumers, ConsumerLoss.Outcome.LOST, reason));
+    }
+
+    private Optional<ConsumerLoss> findConsumersAtRiskInMove(StreamState stream) {
+        if (!streamsMovedUnscaled.contains(StreamId.of(stream)) || !context.mayResetConsumersByMoving(stream)) {
+            return Optional.empty();
+        }
+        String reason = Messages.format("""
+                Acknowledged messages may be redelivered: nats-server %s can reset consumers when it moves a stream
+                with one replica. To keep their positions, first scale the stream to three replicas.""", context.version());
+        List<ConsumerState> durable = stream.consumers().stream().filter(ConsumerState::durable).toList();
+        return Optional.of(entry(stream, durable, ConsumerLoss.Outcome.LOST, reason));
     }
 
     /** Finds the consumers that have no quorum or whose stream is replaced, with one entry for each outcome. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
@@ -38,8 +39,10 @@ public final class StreamMoves {
     private final StreamSteps steps;
     private final ProjectedState projected;
     private final PlacementSearch placements;
+    private final AccountLimits limits;
 
-    StreamMoves(PlanningContext context, PlanBuilder builder, PlacementSearch placements) {
+    StreamMoves(PlanningContext context, PlanBuilder builder, PlacementSearch placements, AccountLimits limits) {
+        this.limits = limits;
         this.context = context;
         this.placements = placements;
         steps = builder.streams();
@@ -145,7 +148,7 @@ public final class StreamMoves {
      */
     public void resumeStalledSingleReplica(StreamAssessment stream) {
         int candidates = placements.candidates(stream.tags()).size();
-        if (candidates <= 1 || !context.hasCredentialsFor(stream.id())) {
+        if (candidates <= 1 || !limits.tryReserveScaling(stream, Math.min(FAULT_TOLERANT_REPLICAS, candidates))) {
             return;
         }
         scale(
@@ -231,12 +234,31 @@ public final class StreamMoves {
 
     /** Takes a stream off reachable servers, one replica at a time. Its configuration does not change. */
     public void drain(StreamAssessment stream, List<ServerName> peersToLeave, String reason) {
+        if (projected.replicas(stream) == 1 && context.mayResetConsumersByMoving(stream.state()) && tryDrainByScaling(stream, reason)) {
+            return;
+        }
         for (ServerName peer : peersToLeave) {
             moveReplica(
                     stream,
                     new MoveReplica(stream.id(), List.of(peer), 0, localTags(stream)),
                     reason + " Another server with matching tags takes over the replica.");
         }
+    }
+
+    /**
+     * Scales a stream with one replica up, moves its leader, and scales it down again. Unlike a move, that waits for
+     * the consumers. Returns false if the account does not allow it.
+     */
+    private boolean tryDrainByScaling(StreamAssessment stream, String reason) {
+        List<ServerName> spareServers = Lists.without(placements.candidates(stream.tags()), stream.peers());
+        int temporaryReplicas = Math.min(FAULT_TOLERANT_REPLICAS, 1 + spareServers.size());
+        if (!limits.tryReserveScaling(stream, temporaryReplicas)) {
+            return false;
+        }
+        scale(stream, temporaryReplicas, reason + " Replicas are added first, because a move could reset its consumers.");
+        steps.moveLeader(stream.id(), spareServers).addWithReason("Scaling down keeps the leader's replica.");
+        scale(stream, 1, stream.peers(), "Only the leader's replica is kept.");
+        return true;
     }
 
     /** If no server of this cluster can take a replica, the meta leader moves the stream to a connected cluster. */
@@ -254,6 +276,9 @@ public final class StreamMoves {
 
     /** Moves one replica through the system account, and waits until the stream is fully replicated again. */
     public void moveReplica(StreamAssessment stream, MoveReplica move, String reason) {
+        if (stream.isBehind() && !projected.isInvolved(stream)) {
+            steps.awaitReplication(stream).addWithReason("All replicas must be current before one moves.");
+        }
         steps.moveReplica(stream, move).addWithReason(reason);
         steps.awaitReplicaMove(stream, move).addWithReason(AWAIT_REASON);
     }

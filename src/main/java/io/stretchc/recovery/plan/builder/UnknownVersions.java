@@ -22,7 +22,7 @@ final class UnknownVersions {
                 filterUnknown(context.snapshot().ownClusterServers().stream().map(ServerState::version))) {
             warnings.add(
                     PlanWarning.of(WarningKind.UNKNOWN_RUNNING_VERSION, """
-                Servers run nats-server %s, which this version of stretchc does not know.%s Elections, reloads
+                Servers run nats-server %s, which is unknown to this version of stretchc.%s Elections, reloads
                 and stream moves may behave differently. Update stretchc, or test this plan in a lab first.""", running, describeAssumption(running)));
         }
         for (ServerVersion installed : filterUnknown(
@@ -30,7 +30,7 @@ final class UnknownVersions {
             warnings.add(PlanWarning.of(
                     WarningKind.UNKNOWN_TARGET_VERSION,
                     """
-                This plan installs nats-server %s, which this version of stretchc does not know.%s Not checked:
+                This plan installs nats-server %s, which is unknown to this version of stretchc.%s Not checked:
                 whether it exists, accepts the configurations, reads the stores, and can run alongside %s.
                 Update stretchc, or read the release notes and test the upgrade in a lab first.""",
                     installed,

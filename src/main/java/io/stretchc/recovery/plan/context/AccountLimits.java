@@ -21,12 +21,17 @@ import io.stretchc.cluster.snapshot.AccountState;
 public final class AccountLimits {
     private record Tier(String account, int replicas) {}
 
-    private final ClusterSnapshot snapshot;
+    private final PlanningContext context;
     private final Map<Tier, List<StreamState>> scaledStreams = new HashMap<>();
     private final Map<Tier, Integer> newStreams = new HashMap<>();
 
     public AccountLimits(PlanningContext context) {
-        snapshot = context.snapshot();
+        this.context = context;
+    }
+
+    /** Counts the scaling of a stream if the plan has the credentials of its account, and that account allows it. */
+    public boolean tryReserveScaling(StreamAssessment stream, int replicas) {
+        return context.hasCredentialsFor(stream.id()) && reserveScaling(stream.state(), replicas).isEmpty();
     }
 
     /** Counts the scaling of a stream if its account allows it, and otherwise returns a clause that says why not. */
@@ -59,6 +64,6 @@ public final class AccountLimits {
 
     /** The limits of an account that is not active are unknown. */
     private Optional<AccountState> findActive(String account) {
-        return snapshot.account(account).filter(AccountState::isActive);
+        return context.snapshot().account(account).filter(AccountState::isActive);
     }
 }

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -530,6 +532,13 @@ public final class PlanningContext {
 
     public List<String> streamPaths(Predicate<StreamAssessment> filter) {
         return streams(filter).map(StreamAssessment::path).toList();
+    }
+
+    /** Returns whether moving a stream as it is can reset its consumers. */
+    public boolean mayResetConsumersByMoving(StreamState stream) {
+        return stream.config().replicas() == 1
+                && !ServerFact.SINGLE_REPLICA_MOVE_KEEPS_CONSUMERS.isTrueFor(version)
+                && stream.consumers().stream().anyMatch(ConsumerState::durable);
     }
 
     /** Returns whether the plan may use the credentials of a stream's account. It always has the system account's. */

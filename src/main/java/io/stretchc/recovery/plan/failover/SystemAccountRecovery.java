@@ -108,11 +108,11 @@ final class SystemAccountRecovery {
     }
 
     private boolean dropsLostPeers(StreamAssessment stream) {
-        boolean isDroppedByLeader = order == RecoveryOrder.REMOVALS_FIRST
+        boolean isDropped = ServerFact.REMOVED_SERVER_ALWAYS_DROPPED.isTrueFor(context.version())
                 || !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(context.version())
                 || metaLeader.filter(stream.holders()::contains).isPresent();
         List<ServerName> unreachable = context.filterUnreachable(stream.peers());
-        return (isDroppedByLeader || unreachable.isEmpty()) && lostPeers(stream).containsAll(unreachable);
+        return (isDropped || unreachable.isEmpty()) && lostPeers(stream).containsAll(unreachable);
     }
 
     private boolean acceptsWrites(StreamAssessment stream) {

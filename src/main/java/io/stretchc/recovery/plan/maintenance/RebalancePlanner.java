@@ -36,7 +36,8 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
     @Override
     protected PlanResult buildSteps() {
         List<StreamAssessment> settled = context.streams(this::isSettled).toList();
-        var replicas = new ReplicaBalance(context, placements, settled);
+        List<StreamAssessment> movable = settled.stream().filter(stream -> !context.mayResetConsumersByMoving(stream.state())).toList();
+        var replicas = new ReplicaBalance(context, placements, movable);
 
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
         if (!replicas.moves().isEmpty()) {

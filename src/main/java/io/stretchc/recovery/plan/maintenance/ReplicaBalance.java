@@ -133,10 +133,12 @@ final class ReplicaBalance {
         if (!possible.contains(destination)) {
             return Optional.empty();
         }
-        // The other peers are never chosen, whatever their tags.
-        List<ServerName> others = Lists.without(placements.possibleNewPeers(stream.tags(), List.of()), Lists.concat(peers, List.of(destination)));
+        List<ServerName> others = Lists.without(placements.possibleNewPeers(stream.tags(), List.of()), List.of(destination));
         boolean spansSites = spread.countSites(peers) == 1 && spread.countSites(after) > 1;
-        return placements.findSelectingTags(List.of(destination), others).map(tags -> new Move(source, destination, tags, spansSites));
+        // Tags that name the destination alone are the clearest, but the stream's peers are never chosen anyway.
+        return placements.findSelectingTags(List.of(destination), others)
+                .or(() -> placements.findSelectingTags(List.of(destination), Lists.without(others, peers)))
+                .map(tags -> new Move(source, destination, tags, spansSites));
     }
 
     private void record(StreamAssessment stream, Move move) {

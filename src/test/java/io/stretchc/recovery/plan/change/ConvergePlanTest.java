@@ -149,17 +149,15 @@ class ConvergePlanTest {
     }
 
     @Test
-    void singleReplicaConsumerThatMayBeResetIsReported() {
+    void singleReplicaConsumerKeepsItsPositionWhenItsServerIsRetired() {
         World world = ChangedTopology.cluster("2.12.15");
         world.stream("foo").consumerReplicas = 1;
-        world.stream("foo").consumerMembers = List.of("us_1");
+        world.stream("foo").consumerMembers = List.of("us_2");
 
-        assertThat(LostSite.planned(ChangedTopology.result(world, "", "")).consumers())
-                .singleElement()
-                .satisfies(c -> {
-                    assertThat(c.outcome()).isEqualTo(ConsumerLoss.Outcome.LOST);
-                    assertThat(c.reason()).contains("`nats consumer edit --replicas=3 foo dur`");
-                });
+        Plan plan = LostSite.planned(ChangedTopology.result(world, "", ""));
+
+        assertThat(LostSite.ids(plan)).contains("shift-APP-foo").doesNotContain("remap-APP-foo");
+        assertThat(plan.consumers()).isEmpty();
     }
 
     @Test
@@ -527,8 +525,8 @@ class ConvergePlanTest {
             delimiter = '|',
             value = {
                 "us_9 | | census start-us_9 verify",
-                "us_2 us_9 | | census start-us_9 close-us_2 remap-APP-foo await-APP-foo scale-APP-single await-APP-single"
-                        + " lead-APP-single scale-APP-single~2 await-APP-single~2 lead-meta-away remove-us_2 stop-us_2"
+                "us_2 us_9 | | census start-us_9 close-us_2 shift-APP-foo await-APP-foo shift-APP-single await-APP-single"
+                        + " lead-meta-away remove-us_2 stop-us_2"
                         + " lead-APP-foo verify",
                 " | APP/moves | census move-APP-moves await-APP-moves scale-APP-moves await-APP-moves~2 verify",
                 "us_3 | APP/foo | census configure-us_3 edit-APP-foo verify",

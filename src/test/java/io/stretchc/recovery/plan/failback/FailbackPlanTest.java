@@ -127,7 +127,7 @@ class FailbackPlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
-    void standInsLeaveOneAtATimeAfterTheirStreamsAreReplicated(String version) {
+    void standInsLeaveOneAtATimeAfterTheirReplicasHaveMoved(String version) {
         assertThat(LostSite.ids(AfterRecovery.restore(version)))
                 .containsExactly(
                         "census",
@@ -135,19 +135,7 @@ class FailbackPlanTest {
                         "start-us_2.1",
                         "start-us_3.1",
                         "await-members",
-                        "move-APP-foo",
-                        "await-APP-foo",
-                        "lead-meta-away",
-                        "remove-us_1",
-                        "await-APP-usr3",
-                        "stop-us_1",
-                        "remove-us_2",
-                        "await-APP-usr3~2",
-                        "stop-us_2",
-                        "remove-us_3",
-                        "await-APP-em2",
-                        "await-APP-usr3~3",
-                        "stop-us_3",
+                        "shift-APP-em2", "await-APP-em2", "move-APP-foo", "await-APP-foo", "shift-APP-usr3", "await-APP-usr3", "shift-APP-usr3~2", "await-APP-usr3~2", "shift-APP-usr3~3", "await-APP-usr3~3", "lead-meta-away", "remove-us_1", "stop-us_1", "remove-us_2", "stop-us_2", "remove-us_3", "stop-us_3",
                         "lead-APP-foo",
                         "lead-meta",
                         "verify");

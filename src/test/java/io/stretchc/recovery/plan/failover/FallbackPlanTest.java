@@ -145,7 +145,7 @@ class FallbackPlanTest {
 
         Plan plan = LostSite.planned(UnreachableServerFixtures.result(world, UNDO));
 
-        assertThat(LostSite.ids(plan)).contains("remap-APP-foo", "retag-us_3");
+        assertThat(LostSite.ids(plan)).contains("shift-APP-foo", "retag-us_3");
         proven(world, plan);
     }
 
@@ -166,7 +166,7 @@ class FallbackPlanTest {
         Plan plan = UnreachableServerFixtures.undo(version);
 
         assertThat(LostSite.ids(plan))
-                .containsExactly("census", "retag-us_3", "remap-APP-foo", "await-APP-foo", "lead-APP-foo", "verify");
+                .containsExactly("census", "retag-us_3", "shift-APP-foo", "await-APP-foo", "lead-APP-foo", "verify");
         World end = AfterRecovery.after(UnreachableServerFixtures.back(version), plan);
         World began = UnreachableServerFixtures.revived(UnreachableServerFixtures.world(version, "us_2"), "us_2");
         assertThat(end.nodes()).isEqualTo(began.nodes());
@@ -351,7 +351,7 @@ class FallbackPlanTest {
     @Test
     void homeAlsoMovesLeaders() {
         assertThat(LostSite.ids(UnreachableServerFixtures.home("2.10.27")))
-                .containsSubsequence("retag-us_3", "remap-APP-foo", "await-APP-foo", "lead-APP-foo", "lead-meta");
+                .containsSubsequence("retag-us_3", "shift-APP-foo", "await-APP-foo", "lead-APP-foo", "lead-meta");
     }
 
     /** Under load, a replica can be one message behind in one snapshot and current in the next. */
@@ -378,7 +378,7 @@ class FallbackPlanTest {
 
         for (Scenario scenario : List.of(UNDO, new Scenario.Home())) {
             Plan plan = LostSite.planned(UnreachableServerFixtures.result(late, scenario));
-            assertThat(LostSite.ids(plan)).containsSubsequence("await-APP-foo", "remap-APP-foo", "await-APP-foo~2");
+            assertThat(LostSite.ids(plan)).containsSubsequence("await-APP-foo", "shift-APP-foo", "await-APP-foo~2");
             proven(late, plan);
         }
     }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.recovery.plan.ConsumerLoss;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ServerState;
@@ -235,5 +236,17 @@ class PurgeTest {
         var proof = Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan);
 
         assertThat(proof.violations()).as("%s", LostSite.ids(plan)).isEmpty();
+    }
+
+@Test
+    void singleReplicaConsumerThatMayBeResetIsReported() {
+        World world = StalePeerFixtures.arbiterWithReplica("2.12.15");
+        world.stream("foo").consumerReplicas = 1;
+        world.stream("foo").consumerMembers = List.of("us_1");
+
+        assertThat(LostSite.planned(plan(world)).consumers()).singleElement().satisfies(loss -> {
+            assertThat(loss.outcome()).isEqualTo(ConsumerLoss.Outcome.LOST);
+            assertThat(loss.reason()).contains("`nats consumer edit --replicas=3 foo dur`");
+        });
     }
 }

@@ -1,0 +1,102 @@
+package io.stretchc.recovery.plan.context;
+
+import io.stretchc.recovery.plan.ConsumerLoss;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.stretchc.recovery.plan.WarningKind;
+import org.junit.jupiter.api.Test;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.PlanWarning;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.OwnerTask;
+import java.util.Map;
+import java.util.List;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.AccountUsage;
+import io.stretchc.cluster.snapshot.AccountTier;
+import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Tenants;
+
+/** Plans never need more than the limits and replica tiers of an account allow. */
+class AccountLimitsTest {
+    private static final Scenario CHANGE = LostSite.change(List.of(), List.of());
+
+    @Test
+    void scalingToAMissingTierIsRefused() {
+        World world = Tenants.healthy("2.10.27").with("foo", withOneReplica());
+
+        assertThat(LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(1, AccountTier.UNLIMITED))).problem()).contains("`foo`", "R3");
+    }
+
+    @Test
+    void creatingAStreamBeyondTheLimitIsRefused() {
+        World world = Tenants.healthy("2.10.27").without("foo").with("other", new World.Stream("emea_1", "us_1", "us_2"));
+
+        LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(3, 1)));
+        assertThat(LostSite.ids(LostSite.planned(result(world, CHANGE, tier(3, 2))))).contains("create-APP-foo");
+    }
+
+    @Test
+    void aRollingRestartAddsOnlyTheThirdReplicasThatFit() {
+        World world = Tenants.healthy("2.10.27");
+        Tenants.add(world, "first", "emea_2", "us_3").account = "APP";
+        Tenants.add(world, "second", "emea_2", "us_3").account = "APP";
+
+        PlanResult result = result(world, LostSite.change(List.of(), List.of(new ServerName("us_3"))), tier(2, AccountTier.UNLIMITED), tier(3, 2));
+
+        assertThat(LostSite.ids(LostSite.planned(result))).contains("scale-APP-first").doesNotContain("scale-APP-second");
+        assertThat(((PlanResult.Planned) result).warnings()).filteredOn(warning -> warning.kind() == WarningKind.STREAM_INTERRUPTED)
+                .singleElement().extracting(PlanWarning::text).asString().contains("`APP/second`");
+    }
+
+    @Test
+    void aFailoverThatCannotScaleDownLeavesTheStreamToItsOwner() {
+        World world = Tenants.healthy("2.15.4");
+        Tenants.add(world, "wide", "us_1", "us_2", "us_3", "emea_1", "emea_2").account = "APP";
+        world.killed("us_1", "us_2", "us_3").leaderless();
+
+        Plan plan = LostSite.planned(result(world, new Scenario.Recover(Tenants.US), tier(3, 1), tier(5, AccountTier.UNLIMITED)));
+
+        assertThat(plan.steps()).allMatch(step -> step.action().configuredReplicas().isEmpty());
+        assertThat(plan.streamsLeftToOwners()).containsExactly(Map.entry(new StreamId("APP", "wide"), OwnerTask.State.UNDER_REPLICATED));
+        assertThat(plan.displayName(new StreamId("APP", "wide"))).isEqualTo("Billing/wide");
+    }
+
+    private static World.Stream withOneReplica() {
+        var stream = new World.Stream("emea_1");
+        stream.replicas = 1;
+        return stream;
+    }
+
+    private static AccountTier tier(int replicas, long maxStreams) {
+        return new AccountTier(replicas, maxStreams, AccountTier.UNLIMITED, AccountTier.UNLIMITED, AccountUsage.NONE);
+    }
+
+    private static PlanResult result(World world, Scenario scenario, AccountTier... tiers) {
+        ClusterSnapshot snapshot = world.snapshot();
+        AccountState account = new AccountState("APP", "Billing", AccountState.Status.ACTIVE, null, List.of(tiers), List.of()).withUsageOf(snapshot.streams());
+        return Tenants.result(Tenants.input(snapshot.withAccounts(List.of(account))), scenario);
+    }
+
+@Test
+    void aDrainMovesASingleReplicaAsItIsIfNoOtherTierExists() {
+        World world = Tenants.healthy("2.10.27").without("foo");
+        World.Stream single = Tenants.add(world, "single", "us_3");
+        single.account = "APP";
+        single.placement = List.of("ha:2");
+        var drain = new Scenario.Evacuate(List.of(new ServerName("us_3")));
+
+        Plan limited = LostSite.planned(result(world, drain, tier(1, AccountTier.UNLIMITED)));
+        Plan unlimited = LostSite.planned(result(world, drain, tier(AccountTier.ANY_REPLICAS, AccountTier.UNLIMITED)));
+
+        assertThat(LostSite.ids(limited)).contains("shift-APP-single").doesNotContain("scale-APP-single");
+        assertThat(limited.consumers()).extracting(ConsumerLoss::outcome).containsExactly(ConsumerLoss.Outcome.LOST);
+        assertThat(LostSite.ids(unlimited)).contains("scale-APP-single").doesNotContain("shift-APP-single");
+        assertThat(unlimited.consumers()).isEmpty();
+    }
+}

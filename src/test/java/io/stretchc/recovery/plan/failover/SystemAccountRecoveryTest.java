@@ -1,0 +1,138 @@
+package io.stretchc.recovery.plan.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.stretchc.recovery.simulate.ViolationCause;
+import io.stretchc.recovery.simulate.Violation;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanAccount;
+import io.stretchc.recovery.plan.Plan;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.stretchc.recovery.plan.OwnerTask;
+import java.util.Map;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.List;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Tenants;
+
+/** A failover with accounts for which there are no credentials. */
+class SystemAccountRecoveryTest {
+    private static final Scenario FAILOVER = new Scenario.Recover(Tenants.US);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.15.4"})
+    void onlyAccountsWithCredentialsAreUpdated(String version) {
+        Plan plan = Tenants.plan(Tenants.lostSite(version), FAILOVER);
+
+        assertThat(plan.steps()).flatMap(step -> step.action().requiredAccount().stream().toList()).containsOnly("APP");
+        assertThat(plan.accountsWithoutCredentials()).containsExactly(Tenants.SHOP);
+        assertThat(plan.losses()).extracting(LossEntry::id).contains(Tenants.id("free"), Tenants.id("tagged"));
+    }
+
+    @Test
+    void standInsLeaveNothingToOwners() {
+        assertThat(Tenants.plan(Tenants.lostSite("2.12.15"), FAILOVER).streamsLeftToOwners()).isEmpty();
+    }
+
+    @Test
+    void from215AStreamThatCannotBeRefilledAcceptsWritesWithFewerReplicas() {
+        Plan plan = Tenants.plan(Tenants.lostSite("2.15.4"), FAILOVER);
+
+        assertThat(plan.streamsLeftToOwners()).containsExactly(Map.entry(Tenants.id("tagged"), OwnerTask.State.UNDER_REPLICATED));
+        assertThat(commands(plan, "tagged")).singleElement().asString().startsWith("nats stream edit -f --tag=dc:2 ").endsWith(" tagged");
+    }
+
+    @Test
+    void upTo214TheHolderOfMostSuchStreamsLeadsDuringTheRemovals() {
+        World world = Tenants.healthy("2.10.27");
+        Tenants.add(world, "pair_a", "us_3", "emea_2").placement = List.of("pair:a");
+        Tenants.add(world, "pair_b", "us_3", "emea_2").placement = List.of("pair:a");
+        Tenants.add(world, "tagged", "us_1", "us_2", "emea_1").placement = List.of("ha:1");
+
+        Plan plan = Tenants.plan(world.killed("us_1", "us_2", "us_3").leaderless(), FAILOVER);
+
+        assertThat(LostSite.ids(plan)).containsSubsequence("await-members", "lead-meta-emea_2", "remove-us_1", "remove-emea_4");
+        assertThat(plan.streamsLeftToOwners())
+                .containsOnly(
+                        Map.entry(Tenants.id("pair_a"), OwnerTask.State.UNDER_REPLICATED),
+                        Map.entry(Tenants.id("pair_b"), OwnerTask.State.UNDER_REPLICATED),
+                        Map.entry(Tenants.id("tagged"), OwnerTask.State.UNAVAILABLE));
+        assertThat(commands(plan, "pair_a")).hasSize(3).first().asString().contains("--replicas=1");
+        assertThat(commands(plan, "tagged")).singleElement().asString().contains("--tag=dc:2");
+    }
+
+    @Test
+    void theWaitsForOtherAccountsComeAfterEveryChange() {
+        List<String> ids = LostSite.ids(Tenants.plan(Tenants.lostSite("2.15.4"), FAILOVER));
+
+        assertThat(ids).endsWith("await-SHOP-free", "await-SHOP-tagged", "verify");
+    }
+
+    @Test
+    void replacingTwoPeersWithoutAWaitViolatesASafetyRule() {
+        assertThat(causes("2.10.27", plan -> AlteredPlans.onlySteps(plan, step -> !step.id().text().equals("await-SHOP-free"))))
+                .contains(ViolationCause.EMPTY_LEADER_POSSIBLE);
+    }
+
+    @Test
+    void relyingOnAMetaLeaderThatWasNotChosenViolatesASafetyRule() {
+        assertThat(causes("2.10.27", plan -> AlteredPlans.onlySteps(plan, step -> !step.id().text().equals("lead-meta-emea_1"))))
+                .contains(ViolationCause.META_LEADER_NOT_CHOSEN);
+    }
+
+    @Test
+    void aStreamThatEndsWorseThanThePlanSaysViolatesASafetyRule() {
+        var withoutTasks = new PlanAccount(Tenants.SHOP, "", /* lacksCredentials= */ true, List.of());
+
+        assertThat(causes("2.15.4", plan -> AlteredPlans.accounts(plan, List.of(withoutTasks)))).contains(ViolationCause.STREAM_UNDER_REPLICATED);
+    }
+
+    @Test
+    void aStepThatNeedsMissingCredentialsViolatesASafetyRule() {
+        var app = new PlanAccount("APP", "", /* lacksCredentials= */ true, List.of());
+
+        assertThat(causes("2.15.4", plan -> AlteredPlans.accounts(plan, Lists.concat(List.of(app), plan.accounts())))).contains(ViolationCause.CREDENTIALS_MISSING);
+    }
+
+    @Test
+    void anEarlierSnapshotNamesWhatNoServerLists() {
+        World before = Tenants.healthy("2.15.4");
+        Tenants.add(before, "gone", "us_3");
+        Tenants.add(before, "deleted", "emea_3");
+        Tenants.add(before, "kept", "emea_1", "emea_2", "us_1").consumerMembers = List.of("us_1");
+        ClusterSnapshot earlier = before.snapshot();
+        before.without("gone").without("deleted").stream("kept").consumer = false;
+        before.stream("foo").listed = null;
+        before.stream("kept").listed = null;
+        PlanInput input = Tenants.input(before.killed("us_1", "us_2", "us_3").leaderless().snapshot());
+
+        Plan without = LostSite.planned(Tenants.result(input, FAILOVER));
+        Plan with = LostSite.planned(Tenants.result(input.withEarlierSnapshot(earlier), FAILOVER));
+
+        assertThat(with.steps()).isEqualTo(without.steps());
+        assertThat(Lists.without(with.losses(), without.losses())).singleElement().satisfies(loss -> {
+            assertThat(loss.id()).isEqualTo(Tenants.id("gone"));
+            assertThat(loss.impact()).isEqualTo(LossEntry.Impact.SINGLE_LOST);
+        });
+        assertThat(Lists.without(with.consumers(), without.consumers())).extracting(ConsumerLoss::stream).containsExactly("gone", "kept");
+    }
+
+    private static List<String> commands(Plan plan, String stream) {
+        return plan.accounts().get(0).tasks().stream().filter(task -> task.stream().equals(stream)).flatMap(task -> task.commands().stream()).toList();
+    }
+
+    private static List<ViolationCause> causes(String version, UnaryOperator<Plan> alteration) {
+        PlannedScenario scenario = PlannedScenario.of("recover-tenants", version);
+        return Simulator.prove(scenario.start(), alteration.apply(scenario.plan())).violations().stream().map(Violation::cause).toList();
+    }
+}
