@@ -36,8 +36,8 @@ public enum ServerFact {
     FAILED_REMAP_CHANGES_NOTHING,
     /** SERVER.REMOVE drops the server from every stream, even if no other can take its place. */
     REMOVED_SERVER_ALWAYS_DROPPED,
-    /** The consumers of a stream with one replica keep their positions when it moves. */
-    SINGLE_REPLICA_MOVE_KEEPS_CONSUMERS,
+    /** A stream with one replica finishes a move, and its consumers keep their positions. */
+    SINGLE_REPLICA_MOVES_RELIABLY,
     /** STREAM.PEER.REMOVE takes a peer id. */
     STREAM_PEER_REMOVED_BY_ID,
     /** A stream takes all messages of its source once more when the source is restored. */

@@ -140,13 +140,13 @@ final class ConsumerLosses {
     }
 
     private Optional<ConsumerLoss> findConsumersAtRiskInMove(StreamState stream) {
-        if (!streamsMovedUnscaled.contains(StreamId.of(stream)) || !context.mayResetConsumersByMoving(stream)) {
+        List<ConsumerState> durable = stream.consumers().stream().filter(ConsumerState::durable).toList();
+        if (durable.isEmpty() || !streamsMovedUnscaled.contains(StreamId.of(stream)) || !context.isMoveUnreliable(stream.config().replicas())) {
             return Optional.empty();
         }
         String reason = Messages.format("""
                 Acknowledged messages may be redelivered: nats-server %s can reset consumers when it moves a stream
                 with one replica. To keep their positions, first scale the stream to three replicas.""", context.version());
-        List<ConsumerState> durable = stream.consumers().stream().filter(ConsumerState::durable).toList();
         return Optional.of(entry(stream, durable, ConsumerLoss.Outcome.LOST, reason));
     }
 

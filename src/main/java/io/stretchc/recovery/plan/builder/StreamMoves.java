@@ -234,7 +234,7 @@ public final class StreamMoves {
 
     /** Takes a stream off reachable servers, one replica at a time. Its configuration does not change. */
     public void drain(StreamAssessment stream, List<ServerName> peersToLeave, String reason) {
-        if (projected.replicas(stream) == 1 && context.mayResetConsumersByMoving(stream.state()) && tryDrainByScaling(stream, reason)) {
+        if (context.isMoveUnreliable(projected.replicas(stream)) && tryDrainByScaling(stream, reason)) {
             return;
         }
         for (ServerName peer : peersToLeave) {
@@ -255,7 +255,7 @@ public final class StreamMoves {
         if (!limits.tryReserveScaling(stream, temporaryReplicas)) {
             return false;
         }
-        scale(stream, temporaryReplicas, reason + " Replicas are added first, because a move could reset its consumers.");
+        scale(stream, temporaryReplicas, reason + " Replicas are added first, because this version can fail to move a single one.");
         steps.moveLeader(stream.id(), spareServers).addWithReason("Scaling down keeps the leader's replica.");
         scale(stream, 1, stream.peers(), "Only the leader's replica is kept.");
         return true;

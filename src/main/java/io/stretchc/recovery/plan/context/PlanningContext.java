@@ -534,11 +534,9 @@ public final class PlanningContext {
         return streams(filter).map(StreamAssessment::path).toList();
     }
 
-    /** Returns whether moving a stream as it is can reset its consumers. */
-    public boolean mayResetConsumersByMoving(StreamState stream) {
-        return stream.config().replicas() == 1
-                && !ServerFact.SINGLE_REPLICA_MOVE_KEEPS_CONSUMERS.isTrueFor(version)
-                && stream.consumers().stream().anyMatch(ConsumerState::durable);
+    /** Returns whether a move of a stream with this many replicas may stall or reset its consumers. */
+    public boolean isMoveUnreliable(int replicas) {
+        return replicas == 1 && !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(version);
     }
 
     /** Returns whether the plan may use the credentials of a stream's account. It always has the system account's. */

@@ -36,7 +36,7 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
     @Override
     protected PlanResult buildSteps() {
         List<StreamAssessment> settled = context.streams(this::isSettled).toList();
-        List<StreamAssessment> movable = settled.stream().filter(stream -> !context.mayResetConsumersByMoving(stream.state())).toList();
+        List<StreamAssessment> movable = settled.stream().filter(stream -> !context.isMoveUnreliable(stream.replicas())).toList();
         var replicas = new ReplicaBalance(context, placements, movable);
 
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
