@@ -279,6 +279,17 @@ held_by() {
     $1 == ENVIRON["SERVER"] && $2 + 0 >= wanted + 0 { found = 1 }
     END { exit !found }'
 }
+# holders COMPARISON NUMBER LAST_SEQUENCE ACCOUNT STREAM [SERVER...]: compares with NUMBER how many of those servers, or
+# of all, hold the stream at least up to that sequence. It needs only the system account
+holders() {
+  comparison=$1; number=$2; wanted=$3
+  seen=$(replicas "$4" "$5") && [ -n "$seen" ] || return 1
+  shift 5
+  count=$(printf '%s\n' "$seen" | SERVERS=$* awk -F '\t' -v wanted="$wanted" '
+    $2 + 0 >= wanted + 0 && (ENVIRON["SERVERS"] == "" || index(" " ENVIRON["SERVERS"] " ", " " $1 " ")) { count++ }
+    END { print count + 0 }')
+  test "$count" "$comparison" "$number"
+}
 # never_written ACCOUNT STREAM: servers are up, and none of them has or had a message of the stream
 never_written() {
   seen=$(replicas "$1" "$2") || return 1

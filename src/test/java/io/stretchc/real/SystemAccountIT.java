@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import io.stretchc.recovery.steps.StreamId;
 import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,9 +49,11 @@ final class SystemAccountIT {
             Plan failover = cluster.planAndApply("--lost", "east");
 
             assertThat(failover.accountsWithoutCredentials()).containsExactly("SHOP");
-            assertThat(failover.streamsLeftToOwners().values()).doesNotContain(OwnerTask.State.UNAVAILABLE);
-            STREAMS.forEach(stream -> assertThat(cluster.publish(stream)).as(stream).isEqualTo(2));
+            assertThat(failover.streamsLeftToOwners().keySet()).isSubsetOf(new StreamId("SHOP", "tagged"));
+            assertThat(cluster.publish("free")).isEqualTo(2);
+            assertThat(cluster.publish("local")).isEqualTo(2);
             runOwnerTasks(cluster, failover);
+            assertThat(cluster.publish("tagged")).isEqualTo(2);
             await().untilAsserted(() -> assertThat(cluster.peers("tagged")).hasSize(3));
 
             runOwnerTasks(cluster, cluster.planAndApply());

@@ -55,7 +55,7 @@ public class HtmlPlanTest {
                 .contains("8–9", "10–12");
         assertThat(StepGroup.groupAll(restoration))
                 .extracting(StepGroup::numberRange)
-                .contains("9–14");
+                .contains("17–22");
         golden("step-groups.txt").assertMatches(describeGroups(recovery) + "\n" + describeGroups(restoration));
     }
 

@@ -63,11 +63,13 @@ record PeerRemovalEffects(World world) {
         return replacePeer(after, stream, removed).orElseGet(() -> withoutSuccessor(stream, removed));
     }
 
-    /** Only a meta leader that has a replica of the stream drops the peer. Any other leaves it listed (2.10.27). */
+    /**
+     * Only a meta leader that has a replica of the stream drops the peer. Any other leaves it listed. A last peer never
+     * elects itself, which a world shows by keeping the removed one (2.10.27).
+     */
     private StreamGroup withoutSuccessor(StreamGroup stream, ServerName removed) {
         ServerName metaLeader = world.meta().leader();
-        return metaLeader != null && stream.peers().containsKey(metaLeader)
-                ? stream.withoutPeer(removed, PeerChange.STUCK)
+        return metaLeader != null && stream.peers().containsKey(metaLeader) && stream.peers().size() > 2 ? stream.withoutPeer(removed, PeerChange.STUCK)
                 : stream.withPeers(stream.peers(), null, PeerChange.STUCK);
     }
 

@@ -255,19 +255,23 @@ public sealed interface StreamAction extends Action
      * Waits until a stream has a leader, all its replicas are current, and it has reached the recorded sequence.
      *
      * @param unavailableReplicas the number of replicas that are not awaited, because they are unreachable and are replaced next
+     * @param isPartial whether the stream is configured with more replicas than it has at this point
      */
     @JsonTypeName("await_stream")
     record AwaitStream(
             StreamId stream,
             @JsonProperty("replicas") int awaitedReplicas,
-            @JsonProperty("away") @Stored(optional = true) int unavailableReplicas)
+            @JsonProperty("away") @Stored(optional = true) int unavailableReplicas,
+            @JsonProperty("partial") @Stored(optional = true) boolean isPartial)
             implements StreamAction {
+        public AwaitStream(StreamId stream, int awaitedReplicas, int unavailableReplicas) {
+            this(stream, awaitedReplicas, unavailableReplicas, /* isPartial= */ false);
+        }
 
         @Override
         public String title() {
-            String state = unavailableReplicas == 0
-                    ? "fully replicated"
-                    : "current on " + (awaitedReplicas - unavailableReplicas) + " servers";
+            String state = unavailableReplicas == 0 && !isPartial ? "fully replicated"
+                    : "current on " + Messages.formatCount(awaitedReplicas - unavailableReplicas, "server");
             return "Wait until " + stream.title() + " is " + state;
         }
 

@@ -26,7 +26,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             "recover-scattered",
             "recover-copied",
             "recover-scaled",
- "recover-tenants", "rebalance", "bridge",
+ "bridge",
             "restore",
             "restore-same-names",
             "return",
@@ -38,8 +38,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             "home",
             "refill",
             "upgrade",
-            "converge",
-            "evacuate");
+            "converge", "evacuate", "recover-tenants", "rebalance");
 
     /** The scenario on servers of this version; fails where it is refused. */
     public static PlannedScenario of(String word, String version) {

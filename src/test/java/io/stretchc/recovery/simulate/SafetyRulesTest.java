@@ -540,7 +540,7 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.END,
                 end,
-                causedBy(ViolationCause.STREAM_UNDER_REPLICATED, "foo"), withoutFoo.toArray(Action[]::new));
+                causedBy(ViolationCause.STREAM_NOT_WRITABLE, "foo"), withoutFoo.toArray(Action[]::new));
         assertViolates(
                 lost("2.10.27"),
                 SafetyRule.END,

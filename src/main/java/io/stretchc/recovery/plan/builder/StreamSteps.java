@@ -295,7 +295,7 @@ public final class StreamSteps {
         projected.recordInvolvement(stream);
         String expectation = describeReplicas(replicas, deadPeersLeft)
                 + (stream.lastSequence() == 0 ? "" : ", last sequence " + stream.lastSequence() + " or later");
-        return draft("await", new AwaitStream(stream.id(), replicas, deadPeersLeft))
+        return draft("await", new AwaitStream(stream.id(), replicas, deadPeersLeft, replicas < projected.replicas(stream)))
                 .timeout(ReplicationTimeout.forStreamSize(stream.bytes()))
                 .manually(expectation, infoCommand(stream.id()));
     }

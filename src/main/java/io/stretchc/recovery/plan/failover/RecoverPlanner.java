@@ -355,7 +355,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
         steps.cluster()
                 .moveMetaLeader(List.of(leader), "lead-meta-" + leader)
-                .addWithReason("A stream that no server can refill drops its lost peers only if the meta leader has one of its replicas. This server has the most such streams.");
+                .addWithReason("A stream that no server can refill drops its lost peers only if the meta leader has one of its replicas. The commands for its owner depend on that.");
     }
 
     private List<Condition> requireMetaLeader() {

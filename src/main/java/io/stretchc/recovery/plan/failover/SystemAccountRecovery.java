@@ -26,8 +26,8 @@ import java.util.Comparator;
  * <ul>
  *   <li>With stand-ins, no server is removed, and every stream regains all its peers.
  *   <li>From 2.15 on, the stream drops the lost peers and accepts writes with fewer replicas.
- *   <li>Up to 2.14, it does so only if the meta leader has one of its replicas. The plan therefore makes the server
- *       that helps the most streams the meta leader. Other streams keep their lost peers, and need a quorum of the rest.
+ *   <li>Up to 2.14, it drops them only if the meta leader has one of its replicas, and a last peer elects no leader
+ *       even then. The plan chooses the meta leader, so that it helps the most streams and knows the state of each.
  * </ul>
  */
 final class SystemAccountRecovery {
@@ -65,13 +65,18 @@ final class SystemAccountRecovery {
         List<StreamAssessment> incomplete = obstacles.keySet().stream().filter(stream -> !isRefilled(stream)).toList();
         if (order == RecoveryOrder.MOVES_FIRST && !incomplete.isEmpty() && !context.metaMembersInSite().isEmpty()) {
             metaLeader = context.survivors().stream()
-                    .max(Comparator.comparing((ServerName server) -> countStreamsThatNeed(server, incomplete)).thenComparing(Comparator.<ServerName>reverseOrder()));
+                    .max(Comparator.comparing((ServerName server) -> countStreamsThatNeed(server, incomplete)).thenComparing(server -> -countStreamsOn(server, incomplete)).thenComparing(Comparator.<ServerName>reverseOrder()));
         }
         incomplete.forEach(this::leaveToOwner);
     }
 
     private long countStreamsThatNeed(ServerName leader, List<StreamAssessment> incomplete) {
-        return incomplete.stream().filter(stream -> !regainsQuorum(stream) && stream.holders().contains(leader)).count();
+        return countStreamsOn(leader, incomplete.stream().filter(stream -> !regainsQuorum(stream) && canElectWithoutLostPeers(stream)).toList());
+    }
+
+    /** A stream that has dropped its lost peers takes its owner three commands to move, instead of one. */
+    private static long countStreamsOn(ServerName server, List<StreamAssessment> streams) {
+        return streams.stream().filter(stream -> stream.holders().contains(server)).count();
     }
 
     /** Returns the server that must be the meta leader while peers are removed; empty if any may be. */
@@ -116,7 +121,11 @@ final class SystemAccountRecovery {
     }
 
     private boolean acceptsWrites(StreamAssessment stream) {
-        return regainsQuorum(stream) || dropsLostPeers(stream);
+        return regainsQuorum(stream) || (dropsLostPeers(stream) && canElectWithoutLostPeers(stream));
+    }
+
+    private boolean canElectWithoutLostPeers(StreamAssessment stream) {
+        return finalReplicas(stream) > 1 || ServerFact.REMOVED_SERVER_ALWAYS_DROPPED.isTrueFor(context.version());
     }
 
     private void leaveToOwner(StreamAssessment stream) {

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.failover;
 
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.steps.ClusterAction;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.recovery.simulate.ViolationCause;
 import io.stretchc.recovery.simulate.Violation;
@@ -53,21 +55,16 @@ class SystemAccountRecoveryTest {
     }
 
     @Test
-    void upTo214TheHolderOfMostSuchStreamsLeadsDuringTheRemovals() {
-        World world = Tenants.healthy("2.10.27");
-        Tenants.add(world, "pair_a", "us_3", "emea_2").placement = List.of("pair:a");
-        Tenants.add(world, "pair_b", "us_3", "emea_2").placement = List.of("pair:a");
-        Tenants.add(world, "tagged", "us_1", "us_2", "emea_1").placement = List.of("ha:1");
-
-        Plan plan = Tenants.plan(world.killed("us_1", "us_2", "us_3").leaderless(), FAILOVER);
+    void upTo214TheMetaLeaderIsTheServerThatHelpsMostStreams() {
+        Plan plan = Tenants.plan(withWideStream(), FAILOVER);
 
         assertThat(LostSite.ids(plan)).containsSubsequence("await-members", "lead-meta-emea_2", "remove-us_1", "remove-emea_4");
         assertThat(plan.streamsLeftToOwners())
                 .containsOnly(
-                        Map.entry(Tenants.id("pair_a"), OwnerTask.State.UNDER_REPLICATED),
-                        Map.entry(Tenants.id("pair_b"), OwnerTask.State.UNDER_REPLICATED),
+                        Map.entry(Tenants.id("wide"), OwnerTask.State.UNDER_REPLICATED),
+                        Map.entry(Tenants.id("pair"), OwnerTask.State.UNAVAILABLE),
                         Map.entry(Tenants.id("tagged"), OwnerTask.State.UNAVAILABLE));
-        assertThat(commands(plan, "pair_a")).hasSize(3).first().asString().contains("--replicas=1");
+        assertThat(commands(plan, "pair")).hasSize(3).first().asString().contains("--replicas=1");
         assertThat(commands(plan, "tagged")).singleElement().asString().contains("--tag=dc:2");
     }
 
@@ -86,7 +83,13 @@ class SystemAccountRecoveryTest {
 
     @Test
     void relyingOnAMetaLeaderThatWasNotChosenViolatesASafetyRule() {
-        assertThat(causes("2.10.27", plan -> AlteredPlans.onlySteps(plan, step -> !step.id().text().equals("lead-meta-emea_1"))))
+        World world = withWideStream();
+        Plan plan = Tenants.plan(world, FAILOVER);
+        List<ServerName> anyHolder = List.of(new ServerName("emea_2"), new ServerName("emea_3"));
+        Plan lucky = AlteredPlans.steps(plan, step -> step.id().text().equals("lead-meta-emea_2") ? AlteredPlans.action(step, new ClusterAction.MoveMetaLeader(anyHolder)) : step);
+
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), lucky).violations())
+                .extracting(Violation::cause)
                 .contains(ViolationCause.META_LEADER_NOT_CHOSEN);
     }
 
@@ -125,6 +128,15 @@ class SystemAccountRecoveryTest {
             assertThat(loss.impact()).isEqualTo(LossEntry.Impact.SINGLE_LOST);
         });
         assertThat(Lists.without(with.consumers(), without.consumers())).extracting(ConsumerLoss::stream).containsExactly("gone", "kept");
+    }
+
+    /** No other server matches the placement of any of these streams. */
+    private static World withWideStream() {
+        World world = Tenants.healthy("2.10.27");
+        Tenants.add(world, "wide", "us_1", "us_2", "us_3", "emea_2", "emea_3").placement = List.of("ha:2");
+        Tenants.add(world, "pair", "us_3", "emea_2").placement = List.of("unique:emea_2");
+        Tenants.add(world, "tagged", "us_1", "us_2", "emea_1").placement = List.of("ha:1");
+        return world.killed("us_1", "us_2", "us_3").leaderless();
     }
 
     private static List<String> commands(Plan plan, String stream) {
