@@ -22,6 +22,8 @@ class WeakenedConditionsTest {
     /** The condition, and the others of the step. */
     private static final Set<String> IMPLIED = Set.of(
             "await_members: meta_led of [meta_led, meta_current]",
+            // in the model, an arbiter joins with the election that it decides
+            "await_members: meta_current of [meta_led, meta_current]",
             "await_stream: stream_off of [stream_whole, stream_off]",
             "await_stream: stream_off of [stream_current, stream_off]",
             "await_stream: stream_off of [new_peers_filled, stream_off]",

@@ -62,7 +62,7 @@ class SystemAccountRecoveryTest {
         assertThat(plan.streamsLeftToOwners())
                 .containsOnly(
                         Map.entry(Tenants.id("wide"), OwnerTask.State.UNDER_REPLICATED),
-                        Map.entry(Tenants.id("pair"), OwnerTask.State.UNAVAILABLE),
+                        Map.entry(Tenants.id("pair"), OwnerTask.State.UNAVAILABLE), Map.entry(Tenants.id("other_pair"), OwnerTask.State.UNAVAILABLE),
                         Map.entry(Tenants.id("tagged"), OwnerTask.State.UNAVAILABLE));
         assertThat(commands(plan, "pair")).hasSize(3).first().asString().contains("--replicas=1");
         assertThat(commands(plan, "tagged")).singleElement().asString().contains("--tag=dc:2");
@@ -135,6 +135,7 @@ class SystemAccountRecoveryTest {
         World world = Tenants.healthy("2.10.27");
         Tenants.add(world, "wide", "us_1", "us_2", "us_3", "emea_2", "emea_3").placement = List.of("ha:2");
         Tenants.add(world, "pair", "us_3", "emea_2").placement = List.of("unique:emea_2");
+        Tenants.add(world, "other_pair", "us_3", "emea_3").placement = List.of("unique:emea_3");
         Tenants.add(world, "tagged", "us_1", "us_2", "emea_1").placement = List.of("ha:1");
         return world.killed("us_1", "us_2", "us_3").leaderless();
     }
