@@ -72,6 +72,12 @@ final class ChainQueue {
         }
     }
 
+    /**
+     * How many recoveries may load the meta group at a time. A moved stream proposes to drop its former peers twice a
+     * second until that is applied, so a backlog feeds itself. With 128, it grew to 40 s on two busy cores (2.10.27).
+     */
+    static final int MAX_ACTIVE_RECOVERIES = 64;
+
     private static final Comparator<Chain> START_ORDER = Comparator.comparing(Chain::health)
             .thenComparingLong(chain -> chain.health() == Health.HEALTHY ? -chain.bytes() : chain.bytes());
 
@@ -86,13 +92,19 @@ final class ChainQueue {
                 .forEach(chain -> waiting.add(chain.steps()));
     }
 
-    /** Removes and returns the next chain if it may start beside the running ones. One chain may always run. */
-    Optional<Chain> takeNext(List<Chain> running, ClusterSnapshot snapshot) {
+    /**
+     * Removes and returns the next chain if it may start beside the running ones. One chain may always run.
+     *
+     * @param awaitingElection how many of the running chains only wait for their stream to elect a leader
+     */
+    Optional<Chain> takeNext(List<Chain> running, long awaitingElection, ClusterSnapshot snapshot) {
         if (waiting.isEmpty()) {
             return Optional.empty();
         }
         Chain next = Chain.assess(waiting.getFirst(), snapshot);
-        if (!running.isEmpty() && !fitsMoveLimits(next, running) && !fitsRecoveryLimits(next, running)) {
+        if (!running.isEmpty()
+                && !fitsMoveLimits(next, running)
+                && !fitsRecoveryLimits(next, running, awaitingElection)) {
             return Optional.empty();
         }
         waiting.removeFirst();
@@ -104,15 +116,14 @@ final class ChainQueue {
         return running.size() < setup.maxConcurrentMoves() && bytes <= setup.maxMovingBytes();
     }
 
-    /**
-     * The move of a small stream consists mostly of elections, which need not wait for each other. The limit protects
-     * the meta group: a moved stream repeats its proposal to drop the former peers until that is applied, so a backlog
-     * feeds itself (2.10.27).
-     */
-    private boolean fitsRecoveryLimits(Chain next, List<Chain> running) {
+    /** The move of a small stream consists mostly of the wait for an election, which causes no load. */
+    private boolean fitsRecoveryLimits(Chain next, List<Chain> running, long awaitingElection) {
         long bytes = running.stream().mapToLong(Chain::bytes).sum() + next.bytes();
         int raftGroups = running.stream().mapToInt(Chain::raftGroups).sum() + next.raftGroups();
-        return next.restoresWrites() && raftGroups <= setup.maxRecoveringGroups() && bytes <= setup.maxMovingBytes();
+        return next.restoresWrites()
+                && running.size() - awaitingElection < MAX_ACTIVE_RECOVERIES
+                && raftGroups <= setup.maxRecoveringGroups()
+                && bytes <= setup.maxMovingBytes();
     }
 
     private static Health healthOf(StreamState stream, ClusterSnapshot snapshot) {

@@ -87,7 +87,7 @@ public final class Engine {
      * @param maxMovingBytes the maximum total size of the streams that move at the same time; a larger stream moves alone.
      *     Streams that do not accept writes do not count, because clients cannot use them until they have moved
      * @param maxRecoveringGroups streams that do not accept writes may exceed {@code maxConcurrentMoves} while the moving
-     *     streams and their consumers are at most this many, and stay within {@code maxMovingBytes}
+     *     streams and their consumers are at most this many, and fit into {@code maxMovingBytes}
      */
     public record Setup(
             Plan plan,
@@ -302,8 +302,11 @@ public final class Engine {
             throws ApplyFailure, RecorderFault {
         var started = new ArrayList<StepChain>();
         while (true) {
+            long awaitingElection = running.stream()
+                    .filter(other -> other.isAwaitingElection(snapshot))
+                    .count();
             Optional<ChainQueue.Chain> next =
-                    waiting.takeNext(running.stream().map(StepChain::chain).toList(), snapshot);
+                    waiting.takeNext(running.stream().map(StepChain::chain).toList(), awaitingElection, snapshot);
             if (next.isEmpty()) {
                 return started;
             }

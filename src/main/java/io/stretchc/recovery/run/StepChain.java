@@ -31,6 +31,14 @@ final class StepChain {
         return chain;
     }
 
+    /** Returns whether the step that restores the stream's quorum is done, and the stream has not used it yet. */
+    boolean isAwaitingElection(ClusterSnapshot snapshot) {
+        boolean isPastFirstStep = remaining.size() < chain.steps().size() - 1;
+        return chain.restoresWrites()
+                && isPastFirstStep
+                && ChainQueue.Chain.assess(chain.steps(), snapshot).health() == ChainQueue.Health.UNAVAILABLE;
+    }
+
     boolean isDone() {
         return current.isDone() && remaining.isEmpty();
     }

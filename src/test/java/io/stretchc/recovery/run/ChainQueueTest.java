@@ -20,6 +20,7 @@ class ChainQueueTest {
     private final World world = World.healthy();
     private final SimulatedRun run = SimulatedRun.of("recover", "2.10.27");
     private final List<Action> actions = new ArrayList<>();
+    private int awaitingElection = Integer.MAX_VALUE;
 
     @Test
     void unavailableStreamsStartFirstThenDegradedOnesAndHealthyOnesLast() {
@@ -60,6 +61,17 @@ class ChainQueueTest {
         List.of("a", "b", "c").forEach(name -> move(name, unavailable(1)));
 
         assertThat(startedStreams()).containsExactly("a", "b");
+    }
+
+    @Test
+    void onlyRecoveriesThatAwaitTheirElectionMakeRoomForFurtherOnes() {
+        run.recoveringGroups = 1000;
+        awaitingElection = 3;
+        for (int i = 0; i < 100; i++) {
+            move("s" + i, unavailable(1));
+        }
+
+        assertThat(startedStreams()).hasSize(ChainQueue.MAX_ACTIVE_RECOVERIES + 3);
     }
 
     @Test
@@ -117,9 +129,9 @@ class ChainQueueTest {
         var queue = new ChainQueue(
                 run.setup(), ParallelGroup.partition(BarePlans.steps(actions)).get(0), snapshot);
         var running = new ArrayList<ChainQueue.Chain>();
-        for (Optional<ChainQueue.Chain> next = queue.takeNext(running, snapshot);
+        for (Optional<ChainQueue.Chain> next = queue.takeNext(running, Math.min(awaitingElection, running.size()), snapshot);
                 next.isPresent();
-                next = queue.takeNext(running, snapshot)) {
+                next = queue.takeNext(running, Math.min(awaitingElection, running.size()), snapshot)) {
             running.add(next.get());
         }
         return running.stream()
