@@ -60,10 +60,9 @@ final class TenantApplications {
 
     /** Creates the streams and consumers, writes the first messages, and consumes some of them. */
     void populate(TenantConnections connections) throws DrillException {
-        TenantConnections.forEach(
-                workload.streams(),
-                CONCURRENT_CREATIONS,
-                stream -> create(connections, stream, TenantRequests.create(stream)));
+        // A mirror or source that does not find its origin waits a long time before it tries again.
+        createStreams(connections, stream -> stream.origin() == null);
+        createStreams(connections, stream -> stream.origin() != null);
         TenantConnections.forEach(
                 workload.consumers(),
                 CONCURRENT_CREATIONS,
@@ -80,6 +79,13 @@ final class TenantApplications {
         for (int i = 0; i < sequences.size(); i++) {
             recordPosition(workload.consumers().get(i), sequences.get(i));
         }
+    }
+
+    private void createStreams(TenantConnections connections, Predicate<TenantStream> filter) throws DrillException {
+        TenantConnections.forEach(
+                workload.streams().stream().filter(filter).toList(),
+                CONCURRENT_CREATIONS,
+                stream -> create(connections, stream, TenantRequests.create(stream)));
     }
 
     /** A request without a response may have been executed, so its repetition may find the name in use. */
