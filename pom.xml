@@ -563,7 +563,7 @@
       <properties>
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
-        <!-- or io.stretchc.bench.BackupBench, beside the nats CLI -->
+        <!-- or io.stretchc.bench.BackupBench or FailoverBench, which need the nats CLI -->
         <bench.main>io.stretchc.bench.Benchmark</bench.main>
       </properties>
       <build>

@@ -45,7 +45,7 @@ public final class FailoverBench {
             nats-server -c "$PWD/out/BENCH/arbiters/emea_4.conf" >emea_4.log 2>&1 &
             until "$NATS" --no-context --timeout 100ms stream ls --names >/dev/null; do :; done
             echo "$STREAMS" | xargs -n 1 -P 32 sh -c '
-              until output=$("$NATS" --no-context --timeout ${TO:-300ms} stream edit --tag=dc:2 -f "$0" 2>&1); do
+              until output=$("$NATS" --no-context --timeout 300ms stream edit --tag=dc:2 -f "$0" 2>&1); do
                 case $output in *"could not edit"*"deadline exceeded"*) break ;; esac
               done'
             for server in us_1 us_2 us_3; do
@@ -95,8 +95,17 @@ public final class FailoverBench {
 
     /** Prints each pair, and the medians for each number of streams. */
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
+        requireNatsCli();
         for (String size : System.getProperty("bench.streams", "1,100,500").split(",", -1)) {
             compare(Integer.parseInt(size.strip()), Integer.getInteger("bench.pairs", 5));
+        }
+    }
+
+    /** Without the CLI, the script would only time out, and make stretchc look fast. */
+    private static void requireNatsCli() throws IOException, InterruptedException {
+        String cli = System.getenv().getOrDefault("STRETCHC_NATS_CLI", "nats");
+        if (new ProcessBuilder(cli, "--version").start().waitFor() != 0) {
+            throw new IOException("The nats CLI does not run: " + cli);
         }
     }
 
