@@ -199,7 +199,10 @@ final class ApplyCommand extends AbstractCommand {
     /** Creates the next plan for a topology and prints its summary. Returns {@code DIFFERENT} if it has steps. */
     private ExitCode createPlan(Console console, String topology) {
         var request = new PlanRequest(
-                topology, /* snapshot= */ null, /* since= */ null, DEFAULT_PLAN_FILE,
+                topology,
+                /* snapshot= */ null,
+                /* since= */ null,
+                DEFAULT_PLAN_FILE,
                 /* detailedExitCode= */ true,
                 /* isAppliedNext= */ true,
                 connectionOptions.connection());

@@ -33,7 +33,8 @@ public final class ArchiveTraining {
         }
         String plan = directory.resolve("plan.yaml").toString();
         return List.of(
-                runSilently("compile", topology, "--out", directory.resolve("out").toString()),
+                runSilently(
+                        "compile", topology, "--out", directory.resolve("out").toString()),
                 runSilently("plan", topology, "--lost", "us", "--snapshot", snapshot.toString(), "-o", plan),
                 runSilently("show", plan));
     }

@@ -452,7 +452,9 @@ public final class ApplyRun {
                     Reason.CREDENTIALS_MISSING,
                     "the plan changes streams in accounts without credentials\n\nNo changes were made.\n\n%s%s",
                     missing.stream().map(Messages::toOneLine).collect(Collectors.joining("\n")),
-                    plan.scenario().changesTopology() ? "" : "\nOr create the plan again on this machine. It then leaves these accounts to their owners.");
+                    plan.scenario().changesTopology()
+                            ? ""
+                            : "\nOr create the plan again on this machine. It then leaves these accounts to their owners.");
         }
         if (snapshot.servers().isEmpty()) {
             return; // The plan starts the cluster.

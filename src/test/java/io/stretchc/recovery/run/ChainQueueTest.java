@@ -129,7 +129,8 @@ class ChainQueueTest {
         var queue = new ChainQueue(
                 run.setup(), ParallelGroup.partition(BarePlans.steps(actions)).get(0), snapshot);
         var running = new ArrayList<ChainQueue.Chain>();
-        for (Optional<ChainQueue.Chain> next = queue.takeNext(running, Math.min(awaitingElection, running.size()), snapshot);
+        for (Optional<ChainQueue.Chain> next =
+                        queue.takeNext(running, Math.min(awaitingElection, running.size()), snapshot);
                 next.isPresent();
                 next = queue.takeNext(running, Math.min(awaitingElection, running.size()), snapshot)) {
             running.add(next.get());

@@ -87,7 +87,8 @@ final class SimulatedRun {
 
     /** Returns whether {@code apply} would start the engine: the plan has begun, or planning again finds work. */
     boolean hasWorkLeft() throws QueryFault {
-        var input = new PlanInput(scenario.topology(), scenario.plan().topology(), cluster.look(), "", null).withoutCredentialsFor(scenario.plan().accountsWithoutCredentials());
+        var input = new PlanInput(scenario.topology(), scenario.plan().topology(), cluster.look(), "", null)
+                .withoutCredentialsFor(scenario.plan().accountsWithoutCredentials());
         return !cluster.journal.isEmpty()
                 || !(Planner.plan(input, scenario.plan().scenario()) instanceof PlanResult.NothingToDo);
     }
