@@ -218,8 +218,12 @@ public final class ScenarioSelector {
     }
 
     private boolean isRecoveryUnfinished() {
-        return !diagnosis.removedServers().isEmpty()
-                && !diagnosis.streamsWithoutQuorum().isEmpty();
+        return !diagnosis.removedServers().isEmpty() && canRestoreAQuorum();
+    }
+
+    /** Once the lost peers are removed, only an account's own credentials can give a stream its quorum back. */
+    private boolean canRestoreAQuorum() {
+        return diagnosis.streamsWithoutQuorum().stream().anyMatch(context::hasCredentialsFor);
     }
 
     /** If a running cluster cannot take the change at all, no other plan makes it possible. */
@@ -383,7 +387,7 @@ public final class ScenarioSelector {
     /** Applies the rules RECOVERY_UNFINISHED and SERVERS_REMOVED to servers that may have been removed. */
     private Optional<Recommendation> tryFailback(List<ServerName> servers) {
         Optional<Recommendation> recovery =
-                diagnosis.streamsWithoutQuorum().isEmpty() ? Optional.empty() : tryFinishingRecovery(servers);
+                canRestoreAQuorum() ? tryFinishingRecovery(servers) : Optional.empty();
         return recovery.or(() -> onlyIfPlanned(proposeRestoreOrReadmit(servers)));
     }
 

@@ -21,6 +21,7 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +184,16 @@ class DecisionTableTest {
         assertThat(decision.rule()).isEqualTo(DecisionRule.RECOVERY_UNFINISHED);
         assertThat(decision.evidence())
                 .contains(new DiagnosticFinding(Kind.REMOVED_BUT_IN_STREAMS, List.of("us_1", "us_2")));
+    }
+
+    @Test
+    void aStreamThatOnlyItsOwnerCanRecoverDoesNotHoldUpTheFailback() {
+        PlanInput input = inputOf(World.TOPOLOGY, unfinishedRecovery().snapshot())
+                .withoutCredentialsFor(new TreeSet<>(List.of("APP")));
+
+        Decision decision = new ScenarioSelector(input, (unused, scenario) -> anyPlan(), () -> NOTHING).decide();
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.SERVERS_REMOVED);
     }
 
     @Test
