@@ -1,6 +1,7 @@
 package io.stretchc.application.drill;
 
 import io.stretchc.drill.report.TenantReport;
+import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 
@@ -37,10 +38,22 @@ record TenantsScript() implements DrillScript {
             failOver(session, tenants);
             session.beginInTarget(DrillPhase.REBUILD);
             continueAfterViolation(session, session::planAndApplyFailback);
+            requireSiteRunning(session);
             tenants.checkPlan(TenantReport.Event.RESTORED, session.target());
             failOverIfPossible(second, tenants);
         } finally {
             tenants.recordResults();
+        }
+    }
+
+    /** {@code plan} chooses the scenario itself, so its success does not show that the site is back. */
+    private static void requireSiteRunning(DrillSession session) throws DrillException {
+        long running = Processes.findRunning(session.labState().servers()).keySet().stream()
+                .filter(server -> server.cluster().equals(session.topology().backbone().name()))
+                .filter(server -> !server.role().votesOnly())
+                .count();
+        if (running < session.topology().backbone().servers().size()) {
+            throw DrillException.violation("The plan after the failover did not rebuild " + session.target().label() + ".");
         }
     }
 
