@@ -1,7 +1,5 @@
 package io.stretchc.cli;
 
-import io.stretchc.cluster.snapshot.DisplayedGaps;
-import java.util.List;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -10,13 +8,14 @@ import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cluster.observe.ArchiveReader;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

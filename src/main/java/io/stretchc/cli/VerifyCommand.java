@@ -1,10 +1,7 @@
 package io.stretchc.cli;
 
-import io.stretchc.cluster.status.StatusReader;
-import io.stretchc.application.plan.RecommendationPresenter;
-import io.stretchc.language.topology.ServerName;
-import java.util.Set;
 import io.stretchc.application.importer.RunningSettings;
+import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FailoverReadiness;
@@ -17,12 +14,15 @@ import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Verdict;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.render.VerifyView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

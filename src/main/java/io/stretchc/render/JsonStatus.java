@@ -1,8 +1,8 @@
 package io.stretchc.render;
 
-import io.stretchc.cluster.status.AccountStatus;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
+import io.stretchc.cluster.status.AccountStatus;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.MetaStatus;
 import io.stretchc.cluster.status.NextStep;

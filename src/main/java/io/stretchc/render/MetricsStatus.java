@@ -1,10 +1,10 @@
 package io.stretchc.render;
 
-import io.stretchc.cluster.snapshot.AccountState;
-import io.stretchc.cluster.status.AccountStatus;
 import io.stretchc.change.survival.FaultTolerance;
+import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
+import io.stretchc.cluster.status.AccountStatus;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.MetaStatus;
@@ -191,8 +191,8 @@ public final class MetricsStatus {
             return;
         }
         Gauge usable = beginGauge("account_usable", "In operator mode: 1 if clients can use the account's streams.");
-        accounts.forEach(account ->
-                usable.addSample(oneIf(account.status() == AccountState.Status.ACTIVE), labelsOf(account)));
+        accounts.forEach(
+                account -> usable.addSample(oneIf(account.status() == AccountState.Status.ACTIVE), labelsOf(account)));
         Gauge expiry = beginGauge("account_expiry_timestamp_seconds", "Unix time at which the account's JWT expires.");
         for (AccountStatus account : accounts) {
             if (account.expires() != null) {

@@ -1,7 +1,6 @@
 package io.stretchc.render;
 
 import io.stretchc.cluster.status.ClusterStatus;
-import io.stretchc.cluster.status.DisplayedNames;
 import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.MetaStatus;
 import io.stretchc.cluster.status.NextStep;

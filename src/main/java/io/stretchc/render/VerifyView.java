@@ -1,6 +1,5 @@
 package io.stretchc.render;
 
-import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
@@ -12,6 +11,7 @@ import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -55,7 +55,8 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
         List<Finding> reported = findings.stream()
                 .filter(finding -> !isAccepted(finding, topology))
                 .toList();
-        return new VerifyView(topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0, Set.of());
+        return new VerifyView(
+                topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0, Set.of());
     }
 
     public VerifyView withExpected(Set<Finding> violations) {
@@ -105,10 +106,15 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
         Optional<String> remedy =
                 finding.verdict() == Verdict.BROKEN ? Optional.of(remedyOf(List.of(finding))) : Optional.empty();
         return new FindingJson(
-                invariant.name(), invariant.title(), finding.verdict(), finding.subject(),
-                Optional.of(finding.about().accountName()).filter(name -> !name.equals(finding.about().account())),
+                invariant.name(),
+                invariant.title(),
+                finding.verdict(),
+                finding.subject(),
+                Optional.of(finding.about().accountName())
+                        .filter(name -> !name.equals(finding.about().account())),
                 expected.contains(finding) ? Optional.of(true) : Optional.empty(),
-                finding.evidence(), remedy);
+                finding.evidence(),
+                remedy);
     }
 
     /**
@@ -146,15 +152,16 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
         for (FindingGroup<Finding> group : groups.stream().limit(MAX_LISTED).toList()) {
             Finding shown = group.first();
             String note = expected.contains(shown) && !expected.containsAll(findings) ? " (expected)" : "";
-            text.add(screen.wrapParagraph("    ", "      ", shown.about().displayed() + note + ": " + shown.evidence()));
-            text.add(group.renderOthers(screen, "      ", finding -> finding.about().displayed(), MAX_LISTED));
+            text.add(
+                    screen.wrapParagraph("    ", "      ", shown.about().displayed() + note + ": " + shown.evidence()));
+            text.add(group.renderOthers(
+                    screen, "      ", finding -> finding.about().displayed(), MAX_LISTED));
         }
         text.addOmittedCount("    ", groups.size() - MAX_LISTED);
         if (first.verdict() == Verdict.BROKEN) {
             // The arguments are inserted after wrapping, so that a command stays on one line in a file too.
             Screen wrapping = screen.isTerminal() ? screen : new Screen(FILE_COLUMNS, screen.colour());
-            String remedy = wrapping.wrapParagraph(
-                    "    fix: ", "      ", remedyOf(findings));
+            String remedy = wrapping.wrapParagraph("    fix: ", "      ", remedyOf(findings));
             text.add(new Remedy(remedy).render(commandArguments));
         }
         return text.toString();
@@ -169,10 +176,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
 
     private String describeExpected() {
         List<Finding> violations = findingsWith(Verdict.BROKEN);
-        long count = violations.stream()
-                .collect(Collectors.groupingBy(Finding::invariant))
-                .values()
-                .stream()
+        long count = violations.stream().collect(Collectors.groupingBy(Finding::invariant)).values().stream()
                 .filter(expected::containsAll)
                 .count();
         return count == 0 ? "" : " (" + count + " expected until failback)";

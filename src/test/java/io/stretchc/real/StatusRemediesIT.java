@@ -19,8 +19,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,9 @@ final class StatusRemediesIT {
             Map<String, Object> onlyTierR3 = TenantCluster.withLimits(
                     Map.of("tiered_limits", Map.of("R3", Map.of("disk_storage", -1, "streams", 1, "consumer", -1))));
             cluster.push("SHOP", onlyTierR3);
-            cluster.push("BILLING", Map.of("exp", Instant.now().plus(Duration.ofDays(9)).getEpochSecond()));
+            cluster.push(
+                    "BILLING",
+                    Map.of("exp", Instant.now().plus(Duration.ofDays(9)).getEpochSecond()));
             cluster.createStream("SHOP", "ORDERS", 1);
             cluster.createStream("BILLING", "INVOICES", 1);
 
@@ -67,7 +69,8 @@ final class StatusRemediesIT {
             AccountState shop = snapshot.account(cluster.id("SHOP")).orElseThrow();
             assertThat(shop.allowsReplicas(1)).isFalse();
             assertThat(shop.explainExcessOfNewStreams(1, 3, "file", 0)).isPresent();
-            assertThat(snapshot.accountsWithoutCredentials()).containsExactlyInAnyOrder(shop.id(), cluster.id("BILLING"));
+            assertThat(snapshot.accountsWithoutCredentials())
+                    .containsExactlyInAnyOrder(shop.id(), cluster.id("BILLING"));
             assertThat(observed.out()).as("no JWT").doesNotContain("eyJ");
 
             cluster.push("BILLING", Map.of("exp", Instant.now().plusSeconds(3).getEpochSecond()));
@@ -127,13 +130,22 @@ final class StatusRemediesIT {
             assertThat(cluster.stretchc("status", "--exit-code").code()).isEqualTo(3);
             assertThat(status.path("next").findValuesAsText("text"))
                     .anySatisfy(text -> assertThat(text)
-                            .contains("SHOP/ORDERS on `n3`", home.resolve("n3/data-n3").relativize(replica).toString()));
+                            .contains(
+                                    "SHOP/ORDERS on `n3`",
+                                    home.resolve("n3/data-n3")
+                                            .relativize(replica)
+                                            .toString()));
 
             cluster.stop("n3");
             Files.move(replica, home.resolve("ORDERS.kept"));
             cluster.start("n3");
             awaitHealthy(cluster);
-            assertThat(cluster.stretchc("observe").snapshot().streams().get(0).now().replicas())
+            assertThat(cluster.stretchc("observe")
+                            .snapshot()
+                            .streams()
+                            .get(0)
+                            .now()
+                            .replicas())
                     .hasSize(3)
                     .allMatch(rebuilt -> rebuilt.messages() == 5);
         }
@@ -177,8 +189,8 @@ final class StatusRemediesIT {
 
     /** Removes a record from the only block of a stream's store, as a power cut can. */
     private static void removeMessage(Path directory, String text) throws IOException {
-        ByteBuffer block = ByteBuffer.wrap(Files.readAllBytes(directory.resolve("1.blk")))
-                .order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer block =
+                ByteBuffer.wrap(Files.readAllBytes(directory.resolve("1.blk"))).order(ByteOrder.LITTLE_ENDIAN);
         var kept = new ByteArrayOutputStream();
         while (block.hasRemaining()) {
             byte[] record = new byte[block.getInt(block.position())];
@@ -214,13 +226,18 @@ final class StatusRemediesIT {
 
     private static JsonNode awaitHeadline(TenantCluster cluster, String part) {
         return awaitStatus(
-                cluster, status -> assertThat(status.path("headline").asText()).as("%s", status).contains(part));
+                cluster,
+                status -> assertThat(status.path("headline").asText())
+                        .as("%s", status)
+                        .contains(part));
     }
 
     private static JsonNode awaitTrouble(TenantCluster cluster, String reason) {
-        return awaitStatus(cluster, status -> assertThat(status.path("troubles").findValuesAsText("reason"))
-                .as("%s", status)
-                .contains(reason));
+        return awaitStatus(
+                cluster,
+                status -> assertThat(status.path("troubles").findValuesAsText("reason"))
+                        .as("%s", status)
+                        .contains(reason));
     }
 
     private static JsonNode awaitStatus(TenantCluster cluster, Consumer<JsonNode> assertion) {

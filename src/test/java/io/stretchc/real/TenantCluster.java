@@ -81,7 +81,8 @@ final class TenantCluster implements AutoCloseable {
 
     /** Runs a command on the topology. */
     CommandRun stretchc(String command, String... options) {
-        var arguments = new ArrayList<>(List.of(command, home.resolve("topology.yaml").toString()));
+        var arguments =
+                new ArrayList<>(List.of(command, home.resolve("topology.yaml").toString()));
         arguments.addAll(List.of(options));
         return CommandRun.run(
                 Map.of("STRETCHC_STATE", home.resolve("state").toString()), arguments.toArray(String[]::new));
@@ -196,7 +197,8 @@ final class TenantCluster implements AutoCloseable {
         Path directory = Files.createDirectories(home.resolve(server));
         running.put(
                 server,
-                RealServer.start(binary, home.resolve("out/TENANTS"), "servers/" + server + ".conf", directory, Map.of()));
+                RealServer.start(
+                        binary, home.resolve("out/TENANTS"), "servers/" + server + ".conf", directory, Map.of()));
     }
 
     void stop(String server) {

@@ -1,9 +1,9 @@
 package io.stretchc.render;
 
-import io.stretchc.cluster.snapshot.AccountState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.change.survival.FaultTolerance;
+import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
@@ -101,7 +101,8 @@ final class MetricsStatusTest {
      */
     @Test
     void referencePageAndAlertRulesMatchTheMetrics() throws IOException {
-        String text = renderMetrics(clusterWithTwoRoutes().account("APP", "SHOP", AccountState.Status.ACTIVE, Instant.parse("2099-01-01T00:00:00Z")));
+        String text = renderMetrics(clusterWithTwoRoutes()
+                .account("APP", "SHOP", AccountState.Status.ACTIVE, Instant.parse("2099-01-01T00:00:00Z")));
         String alerts = Files.readString(Path.of("src/docs/alerts.yaml"));
 
         var page = new StringBuilder("""

@@ -1,6 +1,5 @@
 package io.stretchc.application.backup;
 
-import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
@@ -10,7 +9,7 @@ import io.stretchc.backups.store.StreamBackups;
 import io.stretchc.backups.store.StreamBackups.Target;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerVersion;
@@ -39,7 +38,8 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
             ClusterSnapshot snapshot, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
             throws QueryFault, BackupException {
         List<StreamState> selected = select(snapshot, onlyAccounts, onlyStreams);
-        DisplayedGaps.describe(snapshot, snapshot.gaps()).forEach(gap -> console.say("Warning: could not check " + gap));
+        DisplayedGaps.describe(snapshot, snapshot.gaps())
+                .forEach(gap -> console.say("Warning: could not check " + gap));
         var lines = new ArrayList<StreamResult>();
         var possible = new ArrayList<StreamState>();
         for (StreamState stream : selected) {

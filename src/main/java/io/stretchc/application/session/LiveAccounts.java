@@ -74,7 +74,8 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
 
     /** Describes that the credentials of an account are missing, and how to provide them. */
     public String describeMissingCredentials(String account) {
-        return Messages.format("No credentials for account `%s`: %s.", account, describeHowToProvideCredentials(account));
+        return Messages.format(
+                "No credentials for account `%s`: %s.", account, describeHowToProvideCredentials(account));
     }
 
     String describeHowToProvideCredentials(String account) {

@@ -1,9 +1,9 @@
 package io.stretchc.application.session;
 
-import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.compiler.resolve.ResolvedTopology;

@@ -1,7 +1,7 @@
 package io.stretchc.cluster.codec;
 
-import io.stretchc.cluster.snapshot.AccountState;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;

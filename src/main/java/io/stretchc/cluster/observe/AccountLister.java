@@ -179,7 +179,8 @@ final class AccountLister {
             String account, StreamCollector replicas, Collection<Gap> gaps) {
         SortedMap<String, Set<String>> observed = replicas.consumerNames(account);
         if (observed.isEmpty()
-                || countConsumers(account) <= observed.values().stream().mapToLong(Set::size).sum()) {
+                || countConsumers(account)
+                        <= observed.values().stream().mapToLong(Set::size).sum()) {
             return new TreeMap<>();
         }
         SortedMap<String, SortedSet<String>> listed = listConsumers(account, new TreeSet<>(observed.keySet()), gaps);

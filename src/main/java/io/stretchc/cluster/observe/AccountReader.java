@@ -75,8 +75,10 @@ final class AccountReader {
             }
         });
         if (!unresponsive.isEmpty()) {
-            List<?> names =
-                    unresponsive.values().stream().map(ServerState::name).sorted().toList();
+            List<?> names = unresponsive.values().stream()
+                    .map(ServerState::name)
+                    .sorted()
+                    .toList();
             gaps.add(Gap.ofAccounts(Messages.format(
                     "%s did not report on [its|their] accounts, so an expired or deleted one may be missed", names)));
         }
@@ -91,7 +93,8 @@ final class AccountReader {
         var requests = new TreeMap<String, Request>();
         for (int i = 0; i < servers.size(); i++) {
             for (String id : JsonText.texts(listings.get(i).path("accounts"))) {
-                requests.putIfAbsent(id, new Request(servers.get(i), "ACCOUNTZ", options().put("account", id)));
+                requests.putIfAbsent(
+                        id, new Request(servers.get(i), "ACCOUNTZ", options().put("account", id)));
             }
         }
         var reports = new ConcurrentSkipListMap<String, AccountReport>();
@@ -129,8 +132,8 @@ final class AccountReader {
             }
             for (JsonNode error : health.path("errors")) {
                 if (error.hasNonNull("account")) {
-                    List<String> names = streams.computeIfAbsent(
-                            error.path("account").asText(), account -> new ArrayList<>());
+                    List<String> names =
+                            streams.computeIfAbsent(error.path("account").asText(), account -> new ArrayList<>());
                     if (error.hasNonNull("stream")) {
                         names.add(error.path("stream").asText());
                     }

@@ -1,14 +1,10 @@
 package io.stretchc.cluster.observe;
 
-import io.stretchc.platform.system.Threads;
-import java.util.concurrent.Future;
-import java.util.concurrent.ExecutorService;
-import java.util.Map;
-import io.stretchc.cluster.snapshot.AccountState;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
+import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
@@ -16,6 +12,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,12 +22,15 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -212,7 +212,8 @@ public final class Observer {
     }
 
     private static List<AccountState> withUsage(List<AccountState> accounts, List<StreamState> streams) {
-        Map<String, List<StreamState>> byAccount = streams.stream().collect(Collectors.groupingBy(StreamState::account));
+        Map<String, List<StreamState>> byAccount =
+                streams.stream().collect(Collectors.groupingBy(StreamState::account));
         return accounts.stream()
                 .map(account -> account.withUsageOf(byAccount.getOrDefault(account.id(), List.of())))
                 .toList();

@@ -1,6 +1,5 @@
 package io.stretchc.cluster.observe;
 
-import java.util.SortedMap;
 import io.stretchc.cluster.observe.StreamReport.ConsumerReport;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Gap;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;

@@ -56,9 +56,8 @@ public record ClusterSnapshot(
                 .sorted(Comparator.comparing(StreamState::account).thenComparing(StreamState::name))
                 .toList();
         gaps = gaps.stream().sorted().distinct().toList();
-        accounts = accounts.stream()
-                .sorted(Comparator.comparing(AccountState::id))
-                .toList();
+        accounts =
+                accounts.stream().sorted(Comparator.comparing(AccountState::id)).toList();
     }
 
     /** Creates a snapshot without accounts. */
@@ -94,7 +93,9 @@ public record ClusterSnapshot(
     /** Returns the ids of the accounts with observed streams for which the observation had no usable credentials. */
     public SortedSet<String> accountsWithoutCredentials() {
         var ids = new TreeSet<String>();
-        gaps.stream().filter(Gap::isMissingCredentials).forEach(gap -> gap.account().ifPresent(ids::add));
+        gaps.stream()
+                .filter(Gap::isMissingCredentials)
+                .forEach(gap -> gap.account().ifPresent(ids::add));
         return ids;
     }
 

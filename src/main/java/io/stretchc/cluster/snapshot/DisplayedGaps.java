@@ -12,8 +12,9 @@ public final class DisplayedGaps {
     private static final int MAX_LISTED = 5;
     private static final int LISTED_IF_ABBREVIATED = 3;
 
-    private static final String MISSING_CREDENTIALS = "no credentials, so their streams and consumers without a reachable"
-            + " replica cannot be detected. To include an account, pass `--account-context ACCOUNT=NAME`.";
+    private static final String MISSING_CREDENTIALS =
+            "no credentials, so their streams and consumers without a reachable"
+                    + " replica cannot be detected. To include an account, pass `--account-context ACCOUNT=NAME`.";
 
     private DisplayedGaps() {}
 

@@ -1,10 +1,10 @@
 package io.stretchc.cluster.snapshot;
 
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Something that an observation could not see. Create gaps with the factory methods, and test them with {@link #kind},

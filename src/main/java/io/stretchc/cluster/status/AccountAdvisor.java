@@ -9,8 +9,8 @@ import java.util.Set;
 record AccountAdvisor(List<Problem> problems) {
     private static final String PUSH = "nats request '$SYS.REQ.CLAIMS.UPDATE' --force-stdin < account.jwt";
 
-    private static final Set<ProblemKind> STOPPED = Set.of(
-            ProblemKind.ACCOUNT_DELETED, ProblemKind.ACCOUNT_NOT_LOADED, ProblemKind.ACCOUNT_WITHOUT_JETSTREAM);
+    private static final Set<ProblemKind> STOPPED =
+            Set.of(ProblemKind.ACCOUNT_DELETED, ProblemKind.ACCOUNT_NOT_LOADED, ProblemKind.ACCOUNT_WITHOUT_JETSTREAM);
 
     List<NextStep> steps() {
         List<Problem> expired = matching(Set.of(ProblemKind.ACCOUNT_EXPIRED));
@@ -47,6 +47,7 @@ record AccountAdvisor(List<Problem> problems) {
 
     private static String describe(List<Problem> ofAccounts) {
         return DisplayedNames.list(
-                "account", ofAccounts.stream().map(Problem::accountName).sorted().toList());
+                "account",
+                ofAccounts.stream().map(Problem::accountName).sorted().toList());
     }
 }

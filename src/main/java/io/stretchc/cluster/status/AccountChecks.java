@@ -1,11 +1,11 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV401;
 import static io.stretchc.cluster.status.Invariant.IV409;
 
 import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.AccountSpec;
@@ -32,8 +32,7 @@ final class AccountChecks {
         Set<String> ids =
                 context.snapshot().streams().stream().map(StreamState::account).collect(Collectors.toSet());
         return context.snapshot().accounts().stream()
-                .filter(account -> ids.contains(account.id())
-                        || account.hasStoppedStreams())
+                .filter(account -> ids.contains(account.id()) || account.hasStoppedStreams())
                 .toList();
     }
 
@@ -44,12 +43,15 @@ final class AccountChecks {
         }
         for (AccountState account : withStreams(context)) {
             String name = context.snapshot().accountName(account.id());
-            String names = account.stoppedStreams().isEmpty() ? "" : " (" + DisplayedNames.list(account.stoppedStreams()) + ")";
+            String names = account.stoppedStreams().isEmpty()
+                    ? ""
+                    : " (" + DisplayedNames.list(account.stoppedStreams()) + ")";
             String stopped = "Its streams" + names + " are stopped, and their data is still on the servers.";
             switch (account.status()) {
                 case ACTIVE -> {}
                 case EXPIRED ->
-                    findings.addAccountProblem(IV409, ProblemKind.ACCOUNT_EXPIRED, account.id(), text("""
+                    findings.addAccountProblem(
+                            IV409, ProblemKind.ACCOUNT_EXPIRED, account.id(), text("""
                         Account `%s` has expired%s. Its clients are refused, and a server that restarts no longer runs
                         its streams.""", name, describeExpiry(account)));
                 case DELETED ->
@@ -65,7 +67,13 @@ final class AccountChecks {
                             account.id(),
                             text("The JWT of account `%s` no longer enables JetStream. %s", name, stopped));
                 case NOT_LOADED ->
-                    findings.addAccountProblem(IV409, ProblemKind.ACCOUNT_NOT_LOADED, account.id(), text("Account `%s` has expired or was deleted: the servers cannot load it. %s", name, stopped));
+                    findings.addAccountProblem(
+                            IV409,
+                            ProblemKind.ACCOUNT_NOT_LOADED,
+                            account.id(),
+                            text(
+                                    "Account `%s` has expired or was deleted: the servers cannot load it. %s",
+                                    name, stopped));
             }
         }
     }
@@ -123,7 +131,11 @@ final class AccountChecks {
                         && limit.count() > 0
                         && used >= limit.count() / 100.0 * ServerState.NEARLY_FULL_PERCENT) {
                     String id = account.name().text();
-                    findings.addAccountProblem(IV401, ProblemKind.ACCOUNT_LOW, id, text("""
+                    findings.addAccountProblem(
+                            IV401,
+                            ProblemKind.ACCOUNT_LOW,
+                            id,
+                            text("""
                         Account `%s` uses %s of the %s bytes that `max_%s` allows. At the limit, its streams
                         reject writes.""", context.snapshot().accountName(id), used, limit.count(), storage));
                 }

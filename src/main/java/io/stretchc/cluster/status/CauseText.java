@@ -104,7 +104,8 @@ final class CauseText {
                     .filter(server -> !inputs.membership().unreachable().contains(server))
                     .toList();
             List<String> accounts = inputs.problems().stream()
-                    .filter(problem -> problem.kind() == kind && !problem.account().isEmpty())
+                    .filter(problem ->
+                            problem.kind() == kind && !problem.account().isEmpty())
                     .map(Problem::accountName)
                     .distinct()
                     .sorted()

@@ -24,11 +24,13 @@ record ConfinedStreams(StatusInputs inputs, List<Problem> problems) {
     Optional<String> cause() {
         return problems.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Messages.format("%s [stream has|streams have] all replicas in one site", problems.size()));
+                : Optional.of(
+                        Messages.format("%s [stream has|streams have] all replicas in one site", problems.size()));
     }
 
     Optional<String> warning() {
-        List<String> paths = problems.stream().map(Problem::displayedPath).sorted().toList();
+        List<String> paths =
+                problems.stream().map(Problem::displayedPath).sorted().toList();
         return cause().map(cause -> cause + ", and would be lost with it: " + DisplayedNames.list(paths) + ".");
     }
 

@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import static io.stretchc.cluster.status.ProblemKind.CONSUMER_NOT_INTACT;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV210;
@@ -8,6 +7,7 @@ import static io.stretchc.cluster.status.Invariant.IV301;
 import static io.stretchc.cluster.status.Invariant.IV303;
 import static io.stretchc.cluster.status.Invariant.IV406;
 import static io.stretchc.cluster.status.ProblemKind.CATCHING_UP;
+import static io.stretchc.cluster.status.ProblemKind.CONSUMER_NOT_INTACT;
 import static io.stretchc.cluster.status.ProblemKind.CONSUMER_OVERTAKEN;
 import static io.stretchc.cluster.status.ProblemKind.CONSUMER_UNAVAILABLE;
 
@@ -107,7 +107,8 @@ final class ConsumerChecks {
         int wanted = consumer.replicas() == 0 ? stream.config().replicas() : consumer.replicas();
         if (actual != wanted && stream.members().size() == stream.config().replicas()) {
             findings.addConsumerProblem(
-                    IV210, CONSUMER_NOT_INTACT,
+                    IV210,
+                    CONSUMER_NOT_INTACT,
                     stream,
                     consumer,
                     "Consumer %s has %s [peer|peers] for %s [replica|replicas]: %s.",
@@ -121,7 +122,8 @@ final class ConsumerChecks {
                         && stream.members().stream().noneMatch(s -> s.peer().equals(m.peer())))
                 .toList();
         if (!stale.isEmpty()) {
-            findings.addConsumerProblem(IV105, CONSUMER_NOT_INTACT, stream, consumer, "Consumer %s has stale peers: %s.", name, stale);
+            findings.addConsumerProblem(
+                    IV105, CONSUMER_NOT_INTACT, stream, consumer, "Consumer %s has stale peers: %s.", name, stale);
         }
         List<Member> lagging = members.stream()
                 .filter(m -> context.membership().isLagging(m) && m.now().lag() > NORMAL_LAG_LIMIT)
@@ -156,7 +158,8 @@ final class ConsumerChecks {
                     Consumer %s has ack floor %s, but has only delivered up to sequence %s.""", name, position.ackFloor(), position.delivered());
         } else if (consumerEnd > streamEnd && context.isProvenIdle(stream)) {
             findings.addConsumerProblem(
-                    IV210, CONSUMER_NOT_INTACT,
+                    IV210,
+                    CONSUMER_NOT_INTACT,
                     stream,
                     consumer,
                     "Consumer %s is at sequence %s, but the last sequence of the stream is %s.",
@@ -196,7 +199,8 @@ final class ConsumerChecks {
     /**
      * Checks that durable consumers still exist and that no ack floor has regressed, which would cause redeliveries.
      */
-    static void compareWithBaseline(CheckContext context, StreamState baseline, StreamState stream, FindingCollector findings) {
+    static void compareWithBaseline(
+            CheckContext context, StreamState baseline, StreamState stream, FindingCollector findings) {
         for (ConsumerState before : baseline.consumers()) {
             if (!before.durable()) {
                 continue;
@@ -208,7 +212,8 @@ final class ConsumerChecks {
             ConsumerState.Now position = current.map(ConsumerState::now).orElse(null);
             if (current.isEmpty()) {
                 findings.addConsumerProblem(
-                        IV301, CONSUMER_NOT_INTACT,
+                        IV301,
+                        CONSUMER_NOT_INTACT,
                         baseline,
                         before,
                         "Consumer `%s` is in the earlier snapshot, but no longer exists.",
@@ -222,7 +227,8 @@ final class ConsumerChecks {
                         oldPosition.ackFloor());
             } else if (oldPosition != null && position != null && position.ackFloor() < oldPosition.ackFloor()) {
                 findings.addConsumerProblem(
-                        IV303, CONSUMER_NOT_INTACT,
+                        IV303,
+                        CONSUMER_NOT_INTACT,
                         baseline,
                         before,
                         "The ack floor of consumer `%s` has decreased to %s from %s.",

@@ -86,7 +86,8 @@ record DamageAdvisor(StatusInputs inputs) {
     private boolean hasViolation(Invariant invariant, StreamState stream, ConsumerState consumer) {
         Finding.Subject subject = inputs.context().subject(stream, consumer);
         return inputs.violations().stream()
-                .anyMatch(finding -> finding.invariant() == invariant && finding.about().equals(subject));
+                .anyMatch(finding ->
+                        finding.invariant() == invariant && finding.about().equals(subject));
     }
 
     private Optional<NextStep> replaceMirror(StreamState stream) {

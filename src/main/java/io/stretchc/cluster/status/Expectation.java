@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import java.util.function.BiPredicate;
 import static io.stretchc.cluster.status.Invariant.IV101;
 import static io.stretchc.cluster.status.Invariant.IV103;
 import static io.stretchc.cluster.status.Invariant.IV104;
@@ -18,6 +17,7 @@ import static io.stretchc.cluster.status.Invariant.IV212;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The state in which a plan leaves a cluster, as the set of invariants that must then hold. */
@@ -58,10 +58,12 @@ public enum Expectation {
     /** Describes the violations, except those of the streams that a filter selects by account and name. */
     public List<String> describeViolations(CheckContext context, BiPredicate<String, String> isExempt) {
         return HealthChecks.evaluateInvariants(context).stream()
-                .filter(f -> f.about().stream().isEmpty() || !isExempt.test(f.about().account(), f.about().stream()))
+                .filter(f ->
+                        f.about().stream().isEmpty() || !isExempt.test(f.about().account(), f.about().stream()))
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
-                .map(f -> f.invariant() + " " + f.invariant().title() + ": " + f.about().displayed() + ": " + f.evidence())
+                .map(f -> f.invariant() + " " + f.invariant().title() + ": "
+                        + f.about().displayed() + ": " + f.evidence())
                 .toList();
     }
 }

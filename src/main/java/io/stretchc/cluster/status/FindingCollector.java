@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unconfirmed those of the unknown findings that a second snapshot can decide
  */
-record FindingCollector(CheckContext context, List<Finding> findings, List<Problem> problems, List<Finding> unconfirmed) {
+record FindingCollector(
+        CheckContext context, List<Finding> findings, List<Problem> problems, List<Finding> unconfirmed) {
     static final String META_GROUP = "meta group";
     static final String SERVERS = "servers";
 

@@ -1,14 +1,14 @@
 package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.AccountState;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.List;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.StreamStatus.Condition;
 import io.stretchc.cluster.status.StreamStatus.Writable;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Says what the clients of a cluster notice, which is the first question in an incident. */
 record ImpactText(StatusInputs inputs) {

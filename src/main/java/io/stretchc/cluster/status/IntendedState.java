@@ -1,17 +1,17 @@
 package io.stretchc.cluster.status;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.Map;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

@@ -91,7 +91,9 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         List<ServerName> unreachable = inputs.membership().unreachable();
         List<ServerName> partiallyObserved = inputs.membership().partiallyObserved();
         boolean leaderless = inputs.context().snapshot().streams().stream()
-                .anyMatch(s -> s.now().leader() == null && inputs.membership().hasQuorum(s) && !StreamChecks.runsWithoutRaftGroup(s));
+                .anyMatch(s -> s.now().leader() == null
+                        && inputs.membership().hasQuorum(s)
+                        && !StreamChecks.runsWithoutRaftGroup(s));
         if (leaderless && partiallyObserved.isEmpty() && !inputs.hasProblem(ProblemKind.STORAGE_FULL)) {
             addRemedy(Invariant.IV204);
         }

@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.release.ServerFact;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV205;
 import static io.stretchc.cluster.status.Invariant.IV206;
@@ -24,13 +23,12 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Checks that streams are configured as declared, and that their replicas and leaders are placed correctly. */
 final class PlacementChecks {
@@ -218,9 +216,11 @@ final class PlacementChecks {
         if (site == null) {
             return;
         }
-        String summary = text("All %s replicas are in site `%s`", stream.members().size(), site);
+        String summary =
+                text("All %s replicas are in site `%s`", stream.members().size(), site);
         boolean isUndeclared = context.declaredStreams().find(stream).isEmpty();
-        if (isUndeclared && OriginalPlacement.originalTags(stream.config().json()).isPresent()) {
+        if (isUndeclared
+                && OriginalPlacement.originalTags(stream.config().json()).isPresent()) {
             findings.addStreamProblem(null, ONE_SITE, stream, List.of(), "%s, where a plan moved them.", summary);
         } else if (confinement.confinedTo(stream).isPresent()) {
             findings.addStreamProblem(
@@ -233,9 +233,16 @@ final class PlacementChecks {
         } else if (isUndeclared
                 && mayHaveUnrecordedPlacement(context)
                 && !confinement.serversOutside(site, List.of()).isEmpty()) {
-            findings.addStreamProblem(null, ONE_SITE, stream, List.of(), """
+            findings.addStreamProblem(
+                    null,
+                    ONE_SITE,
+                    stream,
+                    List.of(),
+                    """
                 %s, the only site that matches its placement %s. A failover or a drain may have set that
-                placement.""", summary, stream.config().placementTags());
+                placement.""",
+                    summary,
+                    stream.config().placementTags());
         }
     }
 

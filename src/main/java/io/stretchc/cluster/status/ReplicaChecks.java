@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import java.util.Comparator;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV211;
@@ -20,6 +19,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.stretchc.cluster.status;
 
-import java.util.stream.Stream;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -100,7 +100,8 @@ public final class StatusReader {
 
     private static StatusInputs collectInputs(
             ResolvedTopology topology, Survey survey, @Nullable ClusterSnapshot baseline, Guidance guidance) {
-        var context = new CheckContext(topology, survey.snapshot(), survey.previous(), baseline, ConfigComparison.UNKNOWN);
+        var context =
+                new CheckContext(topology, survey.snapshot(), survey.previous(), baseline, ConfigComparison.UNKNOWN);
         List<Problem> problems = HealthChecks.findProblems(context);
         List<ServerStatus> servers = serverStatuses(context);
         IntendedState intended = IntendedState.of(context, servers, guidance.removedServers());
@@ -272,7 +273,8 @@ public final class StatusReader {
         return Stream.of(
                         clusterProblems,
                         ConfinedStreams.of(inputs).warning().stream(),
-                        DisplayedGaps.describe(context.snapshot(), gaps).stream().map(g -> "Incomplete data for " + g))
+                        DisplayedGaps.describe(context.snapshot(), gaps).stream()
+                                .map(g -> "Incomplete data for " + g))
                 .flatMap(lines -> lines)
                 .toList();
     }

@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import static io.stretchc.cluster.status.ProblemKind.NO_RAFT_GROUP;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV201;
@@ -15,6 +14,7 @@ import static io.stretchc.cluster.status.ProblemKind.LIMIT_NEAR;
 import static io.stretchc.cluster.status.ProblemKind.NOT_LISTED;
 import static io.stretchc.cluster.status.ProblemKind.NOT_SERVED;
 import static io.stretchc.cluster.status.ProblemKind.NO_LEADER;
+import static io.stretchc.cluster.status.ProblemKind.NO_RAFT_GROUP;
 import static io.stretchc.cluster.status.ProblemKind.NO_REACHABLE_REPLICA;
 import static io.stretchc.cluster.status.ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE;
 import static io.stretchc.cluster.status.ProblemKind.PARTIALLY_OBSERVED;
@@ -109,8 +109,11 @@ final class StreamChecks {
                 && context.snapshot().meta().members().stream()
                         .anyMatch(m -> !context.membership().isKnownPeer(m.peer()));
         if (runsWithoutRaftGroup(stream)) {
-            List<ServerName> servers = stream.now().replicas().stream().map(StreamState.Replica::server).toList();
-            findings.addStreamProblem(IV204, NO_RAFT_GROUP, stream.account(), stream.name(), servers, text("""
+            List<ServerName> servers = stream.now().replicas().stream()
+                    .map(StreamState.Replica::server)
+                    .toList();
+            findings.addStreamProblem(
+                    IV204, NO_RAFT_GROUP, stream.account(), stream.name(), servers, text("""
                 %s each run the stream without a Raft group, so it accepts no writes.""", servers));
         } else if (mayHaveUnobservedLeader(context, stream)) {
             List<ServerName> unobserved = context.membership().partiallyObserved(members);

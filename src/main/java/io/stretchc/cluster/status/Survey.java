@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import org.jspecify.annotations.Nullable;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -9,6 +8,7 @@ import io.stretchc.platform.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All partitions of a cluster that this machine can reach, whether or not they reach each other.
@@ -17,7 +17,11 @@ import java.util.Optional;
  * @param unqueried servers outside these partitions that accept connections, but could not be queried
  * @param previous a snapshot from moments before, which shows whether a stream is idle; null if there is none
  */
-public record Survey(ResolvedTopology topology, List<Partition> partitions, List<Unqueried> unqueried, @Nullable ClusterSnapshot previous) {
+public record Survey(
+        ResolvedTopology topology,
+        List<Partition> partitions,
+        List<Unqueried> unqueried,
+        @Nullable ClusterSnapshot previous) {
     public Survey(ResolvedTopology topology, List<Partition> partitions, List<Unqueried> unqueried) {
         this(topology, partitions, unqueried, null);
     }

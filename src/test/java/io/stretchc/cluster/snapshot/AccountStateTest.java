@@ -28,8 +28,7 @@ class AccountStateTest {
 
     @Test
     void limitsWithoutTiersChargeEveryReplica() {
-        AccountState account =
-                account("A", "SHOP", tier(ANY_REPLICAS, 1, 250)).withUsageOf(List.of(SINGLE));
+        AccountState account = account("A", "SHOP", tier(ANY_REPLICAS, 1, 250)).withUsageOf(List.of(SINGLE));
 
         assertThat(account.explainExcessOfScaling(List.of(SINGLE), 2)).isEmpty();
         assertThat(account.explainExcessOfScaling(List.of(SINGLE), 3))
@@ -78,7 +77,12 @@ class AccountStateTest {
         var codec = new SnapshotCodec();
         ClusterSnapshot without = World.healthy().snapshot();
         var deleted = new AccountState(
-                "B", "OLD", AccountState.Status.DELETED, Instant.parse("2027-01-01T00:00:00Z"), List.of(), List.of("S"));
+                "B",
+                "OLD",
+                AccountState.Status.DELETED,
+                Instant.parse("2027-01-01T00:00:00Z"),
+                List.of(),
+                List.of("S"));
         ClusterSnapshot with = without.withAccounts(List.of(account("A", "SHOP", tier(3, 2, 0)), deleted));
         var file = new ByteArrayOutputStream();
 

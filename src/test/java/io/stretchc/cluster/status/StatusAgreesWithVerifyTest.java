@@ -77,7 +77,8 @@ final class StatusAgreesWithVerifyTest {
                     w.stream("foo").first = 5;
                     w.stream("foo").delivered = 3;
                 });
-            case IV407 -> List.of(w -> w.stream("foo").more = ",\"metadata\":{\"io.nats.monitor.msgs-critical\":\"7\"}");
+            case IV407 ->
+                List.of(w -> w.stream("foo").more = ",\"metadata\":{\"io.nats.monitor.msgs-critical\":\"7\"}");
             case IV409 ->
                 Stream.of(AccountState.Status.values())
                         .filter(status -> status != AccountState.Status.ACTIVE)
@@ -95,7 +96,8 @@ final class StatusAgreesWithVerifyTest {
     }
 
     private static ServerState.Links links(List<String> routes, @Nullable String certificateExpiry) {
-        return new ServerState.Links("2026-01-01T00:00:00Z", routes, List.of(), List.of(), certificateExpiry, 0, List.of());
+        return new ServerState.Links(
+                "2026-01-01T00:00:00Z", routes, List.of(), List.of(), certificateExpiry, 0, List.of());
     }
 
     @ParameterizedTest
@@ -115,11 +117,13 @@ final class StatusAgreesWithVerifyTest {
                     .stream()
                     .filter(finding -> finding.invariant() == invariant && finding.verdict() == Verdict.BROKEN)
                     .toList();
-            ClusterStatus status = StatusReader.read(World.TOPOLOGY, survey, baseline, "t.yaml", Guidance.of(List.of()));
+            ClusterStatus status =
+                    StatusReader.read(World.TOPOLOGY, survey, baseline, "t.yaml", Guidance.of(List.of()));
 
             assertThat(violations).isNotEmpty();
             assertThat(Stream.concat(status.streamProblems().stream(), status.clusterProblems().stream()))
-                    .containsAnyElementsOf(violations.stream().map(Finding::problem).toList());
+                    .containsAnyElementsOf(
+                            violations.stream().map(Finding::problem).toList());
             assertThat(status.nextSteps()).extracting(NextStep::kind).doesNotContain(NextStep.Kind.VERIFY);
             if (invariant.isRequiredForHealth()) {
                 assertThat(status.state()).isNotEqualTo(ClusterState.HEALTHY);
@@ -148,7 +152,8 @@ final class StatusAgreesWithVerifyTest {
 
     @Test
     void streamWithoutARunningReplicaDoesNotPassAsCurrent() {
-        ClusterSnapshot snapshot = World.healthy().killed("emea_1", "us_1", "us_2").snapshot();
+        ClusterSnapshot snapshot =
+                World.healthy().killed("emea_1", "us_1", "us_2").snapshot();
 
         assertThat(HealthChecks.evaluateInvariants(
                         new CheckContext(World.TOPOLOGY, snapshot, null, null, ConfigComparison.UNKNOWN)))
@@ -170,13 +175,17 @@ final class StatusAgreesWithVerifyTest {
         List<Finding> findings = HealthChecks.evaluateInvariants(context);
 
         Set<Finding> expected = StatusReader.findExpected(
-                context, findings, Stream.of("us_1", "us_2", "us_3").map(ServerName::new).toList());
+                context,
+                findings,
+                Stream.of("us_1", "us_2", "us_3").map(ServerName::new).toList());
 
         assertThat(findings)
                 .filteredOn(finding -> finding.verdict() == Verdict.BROKEN && !expected.contains(finding))
                 .extracting(Finding::invariant)
                 .containsExactly(Invariant.IV210);
-        assertThat(VerifyView.of(World.TOPOLOGY, findings).withExpected(expected).renderText(Screen.FILE, "t.yaml"))
+        assertThat(VerifyView.of(World.TOPOLOGY, findings)
+                        .withExpected(expected)
+                        .renderText(Screen.FILE, "t.yaml"))
                 .contains("expected until failback)")
                 .doesNotContain("start the unreachable servers");
     }

@@ -640,8 +640,9 @@ final class StatusReaderTest {
 
         assertThat(status.headline()).endsWith("200 streams have all replicas in one site");
         assertThat(status.warnings()).hasSize(1);
-        assertThat(status.nextSteps()).singleElement().satisfies(step -> assertThat(step.command())
-                .startsWith("stretchc plan --rebalance "));
+        assertThat(status.nextSteps())
+                .singleElement()
+                .satisfies(step -> assertThat(step.command()).startsWith("stretchc plan --rebalance "));
     }
 
     @Test

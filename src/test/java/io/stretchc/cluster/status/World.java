@@ -1,9 +1,8 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.AccountState;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.Topologies;
+import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -21,6 +20,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
