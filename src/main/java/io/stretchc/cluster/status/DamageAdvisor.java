@@ -30,6 +30,7 @@ record DamageAdvisor(StatusInputs inputs) {
             adviseFirst(ProblemKind.CONSUMER_UNAVAILABLE, this::deleteLostConsumer)
                     .ifPresent(steps::add);
             adviseFirst(ProblemKind.CONSUMER_NOT_INTACT, this::recreateConsumer).ifPresent(steps::add);
+            adviseFirst(ProblemKind.COPYING_STALLED, this::electAnotherLeader).ifPresent(steps::add);
             adviseFirst(ProblemKind.AHEAD_OF_ORIGIN, this::replaceMirror).ifPresent(steps::add);
         }
         return steps;
@@ -90,6 +91,19 @@ record DamageAdvisor(StatusInputs inputs) {
                         finding.invariant() == invariant && finding.about().equals(subject));
     }
 
+    /** A plan does this where it has credentials. */
+    private Optional<NextStep> electAnotherLeader(StreamState stream) {
+        if (stream.members().size() < 2 || !lacksCredentials(stream)) {
+            return Optional.empty();
+        }
+        String text = pathOf(stream) + " needs another leader, which reconnects to its origin.";
+        return Optional.of(asOwner(stream, text, "nats stream cluster step-down " + quote(stream.name())));
+    }
+
+    private boolean lacksCredentials(StreamState stream) {
+        return inputs.context().snapshot().accountsWithoutCredentials().contains(stream.account());
+    }
+
     private Optional<NextStep> replaceMirror(StreamState stream) {
         return stream.config()
                 .mirror()
@@ -104,7 +118,7 @@ record DamageAdvisor(StatusInputs inputs) {
 
     private NextStep asOwner(StreamState stream, String text, String command) {
         String account = Messages.quote(inputs.context().snapshot().accountName(stream.account()));
-        String who = inputs.context().snapshot().accountsWithoutCredentials().contains(stream.account())
+        String who = lacksCredentials(stream)
                 ? "Ask the owner of account " + account + " to run:"
                 : "As a user of account " + account + ", run:";
         return NextStep.run(NextStep.Kind.MANUAL, text + " " + who, command);

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.Gap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.AccountState;
@@ -148,6 +149,17 @@ final class StatusAgreesWithVerifyTest {
                 .isTrue();
         assertThat(List.of(World.healthy(), World.healthy().killed("us_1", "us_2")))
                 .noneMatch(world -> HealthChecks.needsSecondSnapshot(World.TOPOLOGY, world.snapshot()));
+    }
+
+    @Test
+    void stalledMirrorWithoutCredentialsGetsACommandForItsOwner() {
+        var mirror = new World.Stream("emea_1", "us_1", "us_2");
+        mirror.origins.add(new StreamState.Origin("foo", 0, null, null));
+        Gap gap = Gap.ofMissingCredentials("APP", "so nothing is listed");
+
+        ClusterStatus status = World.healthy().with("copy", mirror).gap(gap.subject(), gap.reason()).status();
+
+        assertThat(status.nextSteps()).extracting(NextStep::command).containsExactly("nats stream cluster step-down copy");
     }
 
     @Test
