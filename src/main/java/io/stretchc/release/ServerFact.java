@@ -89,6 +89,8 @@ public enum ServerFact {
     HEALTH_CHECK_BY_ACCOUNT,
     /** HEALTHZ only reports. Before, it restarts or resets the streams and consumers that it finds inconsistent. */
     HEALTH_CHECK_CHANGES_NOTHING,
+    /** The streams of an expired account work again when it is renewed. Before, their servers must restart. */
+    STREAMS_SURVIVE_EXPIRY,
 
     // Configuration
     /** A server whose accounts have users refuses leaf nodes without credentials. */

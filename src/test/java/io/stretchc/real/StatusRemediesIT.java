@@ -23,7 +23,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,9 +46,10 @@ final class StatusRemediesIT {
         assumeTrue(NatsCli.find().isPresent(), "the nats CLI is missing");
     }
 
-    @Test
-    void expiredAccountIsNamedUntilItIsRenewed() throws Exception {
-        try (var cluster = new TenantCluster(System.getProperty("version", "2.12.15"), home)) {
+    @ParameterizedTest
+    @MethodSource("versions")
+    void expiredAccountIsNamedUntilItIsRenewed(String version) throws Exception {
+        try (var cluster = new TenantCluster(version, home)) {
             Map<String, Object> onlyTierR3 = TenantCluster.withLimits(
                     Map.of("tiered_limits", Map.of("R3", Map.of("disk_storage", -1, "streams", 1, "consumer", -1))));
             cluster.push("SHOP", onlyTierR3);
@@ -79,6 +79,9 @@ final class StatusRemediesIT {
             assertThat(cluster.stretchc("verify").out()).contains("account BILLING: ");
 
             renew(cluster, "BILLING", status);
+            if (status.path("next").toString().contains("restart all servers")) {
+                cluster.restartAll();
+            }
             awaitHealthy(cluster);
             assertThat(cluster.request("BILLING", "INVOICES", "").path("seq").asInt())
                     .isEqualTo(2);

@@ -55,6 +55,7 @@ class ServerFactTest {
         RELOAD_BY_REQUEST            2.9.99  | 2.10.0
         HEALTH_CHECK_BY_ACCOUNT      2.10.26 | 2.10.27
         HEALTH_CHECK_CHANGES_NOTHING 2.11.16 | 2.11.17
+        STREAMS_SURVIVE_EXPIRY       2.11.16 | 2.11.17
         LEAF_NODES_LOG_IN            2.11.99 | 2.12.0
         LEAF_REMOTE_NKEY             2.10.7  | 2.10.8
         NO_AUTH_USER_NKEY            2.10.7  | 2.10.8

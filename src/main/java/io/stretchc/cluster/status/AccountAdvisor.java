@@ -1,12 +1,14 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.release.ServerFact;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Says how to make accounts usable again, or to remove their streams. Both need only the system account. */
-record AccountAdvisor(List<Problem> problems) {
+record AccountAdvisor(ClusterSnapshot snapshot, List<Problem> problems) {
     private static final String PUSH = "nats request '$SYS.REQ.CLAIMS.UPDATE' --force-stdin < account.jwt";
 
     private static final Set<ProblemKind> STOPPED =
@@ -20,6 +22,11 @@ record AccountAdvisor(List<Problem> problems) {
             steps.add(NextStep.run(NextStep.Kind.MANUAL, Messages.format("""
                 Renew %s before any server restarts: issue a JWT with a later expiry, and push it as a user of the
                 system account, with `nsc push` or:""", describe(expired)), PUSH));
+            if (!snapshot.oldestVersion().map(ServerFact.STREAMS_SURVIVE_EXPIRY::isTrueFor).orElse(true)) {
+                steps.add(NextStep.manual(Messages.joinLines("""
+                    After the renewal, restart all servers, one at a time. On this version of nats-server, the streams
+                    of an account that had expired may accept no writes before that.""")));
+            }
         } else if (Problem.containsKind(problems, ProblemKind.ACCOUNT_EXPIRY_WARNING)) {
             steps.add(NextStep.run(NextStep.Kind.MANUAL, Messages.joinLines("""
                 Renew the accounts that expire soon: issue a JWT with a later expiry, and push it as a user of the

@@ -46,7 +46,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                     "stretchc status --watch " + commandSuffix));
         }
         addInvariantRemedies();
-        steps.addAll(new AccountAdvisor(inputs.problems()).steps());
+        steps.addAll(new AccountAdvisor(inputs.context().snapshot(), inputs.problems()).steps());
     }
 
     /**

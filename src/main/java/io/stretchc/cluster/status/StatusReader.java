@@ -150,7 +150,10 @@ public final class StatusReader {
                     "stretchc status " + commandSuffix));
             return next;
         }
-        next.addAll(guidance.steps());
+        // The planner takes streams without a Raft group for under-replicated, and would advise waiting for them.
+        if (!inputs.hasProblem(ProblemKind.NO_RAFT_GROUP) || !inputs.membership().unreachable().isEmpty()) {
+            next.addAll(guidance.steps());
+        }
         new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
         if (guidance.steps().isEmpty()) {
             ConfinedStreams.of(inputs).nextStep(commandSuffix).ifPresent(next::add);
