@@ -1,8 +1,10 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.drill.report.TenantReport;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /**
@@ -10,6 +12,8 @@ import java.util.List;
  * applications of the tenants take the place of the load.
  */
 record TenantsScript() implements DrillScript {
+    private static final int MAX_FAILBACK_PLANS = 3;
+
     private interface PlanApplication {
         void run() throws DrillException;
     }
@@ -37,8 +41,7 @@ record TenantsScript() implements DrillScript {
             tenants.populate();
             failOver(session, tenants);
             session.beginInTarget(DrillPhase.REBUILD);
-            continueAfterViolation(session, session::planAndApplyFailback);
-            requireSiteRunning(session);
+            failBack(session);
             tenants.checkPlan(TenantReport.Event.RESTORED, session.target());
             failOverIfPossible(second, tenants);
         } finally {
@@ -46,15 +49,23 @@ record TenantsScript() implements DrillScript {
         }
     }
 
-    /** {@code plan} chooses the scenario itself, so its success does not show that the site is back. */
-    private static void requireSiteRunning(DrillSession session) throws DrillException {
-        long running = Processes.findRunning(session.labState().servers()).keySet().stream()
-                .filter(server -> server.cluster().equals(session.topology().backbone().name()))
-                .filter(server -> !server.role().votesOnly())
-                .count();
-        if (running < session.topology().backbone().servers().size()) {
-            throw DrillException.violation("The plan after the failover did not rebuild " + session.target().label() + ".");
+    /** {@code plan} chooses the scenario itself, and may first repair streams that the failover brought back empty. */
+    private static void failBack(DrillSession session) throws DrillException {
+        for (int plans = 0; !areAllServersRunning(session); plans++) {
+            if (plans == MAX_FAILBACK_PLANS) {
+                throw DrillException.violation(Messages.format(
+                        "%s plans after the failover did not rebuild %s.", plans, session.target().label()));
+            }
+            continueAfterViolation(session, session::planAndApplyFailback);
         }
+    }
+
+    private static boolean areAllServersRunning(DrillSession session) throws DrillException {
+        ClusterModel cluster = session.topology().backbone();
+        long running = Processes.findRunning(session.labState().servers()).keySet().stream()
+                .filter(server -> server.cluster().equals(cluster.name()) && !server.role().votesOnly())
+                .count();
+        return running >= cluster.servers().size();
     }
 
     private static DrillTarget findOtherSite(DrillSession session) throws DrillException {
