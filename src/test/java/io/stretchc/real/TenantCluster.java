@@ -115,7 +115,8 @@ final class TenantCluster implements AutoCloseable {
                 .authHandler(Nats.credentials(credentials(account).toString()))
                 .build();
         try (var client = TestClient.connect(options)) {
-            return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(250))
+            return await().atMost(Duration.ofSeconds(60))
+                    .pollInterval(Duration.ofMillis(250))
                     .until(
                             () -> {
                                 Message reply = client.connection()

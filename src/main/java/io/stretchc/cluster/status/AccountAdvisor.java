@@ -1,8 +1,8 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.release.ServerFact;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +22,9 @@ record AccountAdvisor(ClusterSnapshot snapshot, List<Problem> problems) {
             steps.add(NextStep.run(NextStep.Kind.MANUAL, Messages.format("""
                 Renew %s before any server restarts: issue a JWT with a later expiry, and push it as a user of the
                 system account, with `nsc push` or:""", describe(expired)), PUSH));
-            if (!snapshot.oldestVersion().map(ServerFact.STREAMS_SURVIVE_EXPIRY::isTrueFor).orElse(true)) {
+            if (!snapshot.oldestVersion()
+                    .map(ServerFact.STREAMS_SURVIVE_EXPIRY::isTrueFor)
+                    .orElse(true)) {
                 steps.add(NextStep.manual(Messages.joinLines("""
                     After the renewal, restart all servers, one at a time. On this version of nats-server, the streams
                     of an account that had expired may accept no writes before that.""")));

@@ -151,7 +151,8 @@ public final class StatusReader {
             return next;
         }
         // The planner takes streams without a Raft group for under-replicated, and would advise waiting for them.
-        if (!inputs.hasProblem(ProblemKind.NO_RAFT_GROUP) || !inputs.membership().unreachable().isEmpty()) {
+        if (!inputs.hasProblem(ProblemKind.NO_RAFT_GROUP)
+                || !inputs.membership().unreachable().isEmpty()) {
             next.addAll(guidance.steps());
         }
         new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();

@@ -1,10 +1,10 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.Gap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
@@ -157,9 +157,14 @@ final class StatusAgreesWithVerifyTest {
         mirror.origins.add(new StreamState.Origin("foo", 0, null, null));
         Gap gap = Gap.ofMissingCredentials("APP", "so nothing is listed");
 
-        ClusterStatus status = World.healthy().with("copy", mirror).gap(gap.subject(), gap.reason()).status();
+        ClusterStatus status = World.healthy()
+                .with("copy", mirror)
+                .gap(gap.subject(), gap.reason())
+                .status();
 
-        assertThat(status.nextSteps()).extracting(NextStep::command).containsExactly("nats stream cluster step-down copy");
+        assertThat(status.nextSteps())
+                .extracting(NextStep::command)
+                .containsExactly("nats stream cluster step-down copy");
     }
 
     @Test
