@@ -156,7 +156,7 @@ public final class StatusReader {
             next.addAll(guidance.steps());
         }
         new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
-        if (guidance.steps().isEmpty()) {
+        if (guidance.steps().isEmpty() || inputs.hasNoDegradingProblem()) {
             ConfinedStreams.of(inputs).nextStep(commandSuffix).ifPresent(next::add);
         }
         guidance.topologyEdits().forEach(edit -> next.add(NextStep.manual(edit)));
