@@ -12,7 +12,7 @@ import java.util.List;
  * applications of the tenants take the place of the load.
  */
 record TenantsScript() implements DrillScript {
-    private static final int MAX_FAILBACK_PLANS = 3;
+    private static final int MAX_FAILBACK_PLANS = 5;
 
     private interface PlanApplication {
         void run() throws DrillException;
