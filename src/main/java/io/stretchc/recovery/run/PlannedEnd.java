@@ -1,7 +1,5 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.StreamId;
-import java.util.Set;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.CheckContext;
@@ -14,8 +12,11 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.simulate.ExpectedEndStates;
 import io.stretchc.recovery.simulate.World;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +52,24 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     public List<String> broken(
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
-        Set<StreamId> leftToOwners = plan.streamsLeftToOwners().keySet();
+        Set<StreamId> unrepaired = findStreamsLeftUnrepaired();
         return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
                 .invariants()
                 .describeViolations(new CheckContext(
                         withUndeclaredMembers(current, snapshot), snapshot, earlier, null, ConfigComparison.UNKNOWN),
-                        (account, stream) -> leftToOwners.contains(new StreamId(account, stream)));
+                        (account, stream) -> unrepaired.contains(new StreamId(account, stream)));
+    }
+
+    /**
+     * Finds the streams that are left to their owners, and the lost ones that no step recreates. Removing the lost peers
+     * can bring those back, empty and with fewer replicas than they are configured to have (2.15.4).
+     */
+    private Set<StreamId> findStreamsLeftUnrepaired() {
+        var streams = new HashSet<StreamId>();
+        plan.losses().stream().filter(loss -> loss.impact().hasNoSurvivor()).forEach(loss -> streams.add(loss.id()));
+        plan.steps().forEach(step -> streams.remove(step.action().stream()));
+        streams.addAll(plan.streamsLeftToOwners().keySet());
+        return streams;
     }
 
     /**
