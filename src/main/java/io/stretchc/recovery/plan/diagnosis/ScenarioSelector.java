@@ -61,10 +61,10 @@ import org.jspecify.annotations.Nullable;
  * TEMPORARY_FAILOVER   an arbiter runs, or the quorum is lowered   try return
  * TOPOLOGY_DIFFERS     always                                      try converge
  * STALE_PEERS          the change is possible                      try purge
+ * SERVERS_ABSENT       servers are absent; NO_PLAN would refuse    try restore or readmit
  * MISPLACED            the change is possible, and not blocked by  try home
  *                      placement, storage or versions
  * VERSIONS_DIFFER      the change is possible; upgrade pending     try upgrade
- * SERVERS_ABSENT       servers are absent; NO_PLAN would refuse    try restore or readmit
  * NO_PLAN              always                                      the result of the upgrade, else of converge
  * </pre>
  */
@@ -149,14 +149,14 @@ public final class ScenarioSelector {
                         this::isChangePossible,
                         () -> tryPlan(TOPOLOGY_DIFFERS, new Scenario.Purge())),
                 new Row(
+                        DecisionRule.SERVERS_ABSENT,
+                        this::mayAbsentServersBeRemoved,
+                        () -> tryFailback(diagnosis.absentServers())),
+                new Row(
                         DecisionRule.MISPLACED,
                         this::mayRebalance,
                         () -> tryPlan(TOPOLOGY_DIFFERS, new Scenario.Home())),
                 new Row(DecisionRule.VERSIONS_DIFFER, this::isUpgradeNext, () -> onlyIfPlanned(upgrade())),
-                new Row(
-                        DecisionRule.SERVERS_ABSENT,
-                        this::mayAbsentServersBeRemoved,
-                        () -> tryFailback(diagnosis.absentServers())),
                 new Row(DecisionRule.NO_PLAN, () -> true, () -> Optional.of(resultWithoutPlan())));
     }
 

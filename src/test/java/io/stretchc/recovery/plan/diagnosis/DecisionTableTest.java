@@ -197,6 +197,14 @@ class DecisionTableTest {
     }
 
     @Test
+    void anAbsentSiteIsRebuiltBeforeStreamsMoveHome() {
+        Decision decision =
+                decide(reporting(withoutUs(), ROUTES_TO_NOBODY), refusal(Reason.UNFINISHED), "home", "restore");
+
+        assertThat(decision.rule()).isEqualTo(DecisionRule.SERVERS_ABSENT);
+    }
+
+    @Test
     void aProvedRemovalIsNotMistakenForARename() {
         World world = renamedUs3().with("old", new World.Stream("emea_1", "us_1", "us_3"));
 
