@@ -37,11 +37,10 @@ public final class RequiredCredentials {
                 .flatMap(name -> describeSource(cluster, name))
                 .orElse(SYSTEM_OPTIONS));
         for (String account : accounts(plan.steps())) {
-            String name = Messages.sanitize(account);
             text.append("\n  ")
-                    .append(name)
+                    .append(Messages.sanitize(plan.accountName(account)))
                     .append(": ")
-                    .append(describeSource(cluster, account).orElse("--account-context " + name + "=NAME"));
+                    .append(describeSource(cluster, account).orElse("--account-context " + Messages.sanitize(account) + "=NAME"));
         }
         return text.toString();
     }

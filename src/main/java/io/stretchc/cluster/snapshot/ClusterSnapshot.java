@@ -203,6 +203,14 @@ public record ClusterSnapshot(
         return known.size() == meta.size() ? Optional.of(known) : Optional.empty();
     }
 
+    /**
+     * Returns whether the account of a stream is active, or unknown. Servers keep running the streams of an account that
+     * has expired, but cannot load the account to start a replica.
+     */
+    public boolean isInActiveAccount(StreamState stream) {
+        return account(stream.account()).map(AccountState::isActive).orElse(true);
+    }
+
     /** Finds a stream by binary search. */
     public Optional<StreamState> stream(String account, String name) {
         int from = 0;

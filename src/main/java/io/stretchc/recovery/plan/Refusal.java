@@ -136,6 +136,9 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
 
         /** The limits or replica tiers of an account do not allow a change of its streams. */
         ACCOUNT_LIMIT,
+
+        /** An account has expired, and the plan would stop or abandon its streams. */
+        ACCOUNT_INACTIVE,
         /** The leader of a stream lacks messages that a follower has. */
         LEADER_BEHIND,
         /** There is no meta leader, and the scenario needs one. */

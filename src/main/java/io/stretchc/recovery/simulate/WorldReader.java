@@ -73,8 +73,10 @@ final class WorldReader {
                 .toList();
         var streams = new TreeMap<StreamId, StreamGroup>();
         for (StreamState s : snapshot.streams()) {
-            StreamGroup group = readStream(s);
-            streams.put(group.id(), group);
+            if (snapshot.isInActiveAccount(s)) {
+                StreamGroup group = readStream(s);
+                streams.put(group.id(), group);
+            }
         }
         var cuts = new TreeSet<SiteName>();
         for (Node node : nodes.values()) {

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -102,14 +102,14 @@ final class CommonWarnings {
         if (gaps.isEmpty()) {
             return;
         }
-        String others = gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more";
-        Gap first = gaps.get(0);
+        List<String> lines = DisplayedGaps.describe(context.snapshot(), gaps);
+        String others = lines.size() == 1 ? "" : "; and " + (lines.size() - 1) + " more";
         findings.warn(
                 WarningKind.OBSERVATION_GAPS,
                 """
                 Part of the cluster could not be inspected, and is not covered by this plan (%s%s). Fix this,
                 then create a new plan.""",
-                Messages.sanitizeSentence(first.subject() + ": " + first.reason()),
+                lines.get(0),
                 others);
     }
 }

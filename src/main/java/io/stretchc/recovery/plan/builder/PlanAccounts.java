@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.plan.Scenario;
 import java.util.TreeSet;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.steps.StreamId;
@@ -41,6 +42,17 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
         if (!commands.isEmpty()) {
             findings.leaveToOwner(stream.id(), OwnerTask.State.MISPLACED,
                     "Changing the placement or the number of replicas needs the account's credentials. Wait for each move to end.", commands);
+        }
+    }
+
+    /** Leaves the streams of expired accounts to their owners, and reports those that a failure has degraded. */
+    void leaveStreamsOfInactiveAccounts(Scenario scenario) {
+        for (StreamAssessment stream : context.streamsOfInactiveAccounts()) {
+            findings.leaveToOwner(stream.id(), OwnerTask.State.UNAVAILABLE,
+                    "The account has expired, so servers cannot start new replicas. To include its streams, renew it and create a new plan.", List.of());
+            if (scenario.recovers() && stream.isDegraded()) {
+                findings.addLoss(LossReport.forPermanentLoss(stream));
+            }
         }
     }
 

@@ -72,6 +72,8 @@ final class PlanAssembler {
     }
 
     PlanResult.Planned assemble(Strategy strategy) {
+        var accounts = new PlanAccounts(context, findings);
+        accounts.leaveStreamsOfInactiveAccounts(scenario);
         insertResumeCopyingSteps();
         insertLeaderMovesForCopyingStreams();
         new OriginsFirst(context, builder).reorderLeaderMoves();
@@ -97,7 +99,7 @@ final class PlanAssembler {
                 pointOfNoReturn,
                 warnings.stream().map(PlanWarning::text).toList(),
                 steps,
-                new PlanAccounts(context, findings).collect(steps, losses));
+                accounts.collect(steps, losses));
         return new PlanResult.Planned(plan, warnings);
     }
 

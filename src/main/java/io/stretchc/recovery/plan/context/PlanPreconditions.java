@@ -200,6 +200,8 @@ public final class PlanPreconditions {
                 onlyFor(rejoin::checkNoNeededHolderStops, READMIT),
                 onlyFor(rejoin::checkFailoverIsComplete, RESTORE, READMIT));
         List<Check> streamsAreSettled = List.of(
+                onlyFor(streams::checkAccountsAreActive, UPGRADE, CONVERGE_WITH_RESTARTS),
+                onlyFor(streams::checkAccountsOnUndeclaredServersAreActive, CONVERGE),
                 onlyFor(streams::checkTwoReplicaStreamsCanGrow, UPGRADE, CONVERGE_WITH_RESTARTS),
                 onlyFor(
                         streams::checkNoneIsMovingOrPartlyReplicated,

@@ -510,11 +510,15 @@ public final class PlanningContext {
 
     // Streams
 
-    /** Returns the observed streams, ordered by account and name. */
+    /** Returns the streams of accounts that have expired. No plan can change them, so {@link #streams()} omits them. */
+    public List<StreamAssessment> streamsOfInactiveAccounts() {
+        return snapshot.streams().stream().filter(state -> !snapshot.isInActiveAccount(state)).map(state -> StreamAssessment.of(state, this)).toList();
+    }
+
+    /** Returns the observed streams of active accounts, ordered by account and name. */
     public List<StreamAssessment> streams() {
         if (streams == null) {
-            streams = snapshot.streams().stream()
-                    .map(state -> StreamAssessment.of(state, this))
+            streams = snapshot.streams().stream().filter(snapshot::isInActiveAccount).map(state -> StreamAssessment.of(state, this))
                     .toList();
         }
         return streams;

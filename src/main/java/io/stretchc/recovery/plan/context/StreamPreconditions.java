@@ -87,6 +87,27 @@ final class StreamPreconditions {
                 .anyMatch(stream.holders()::contains);
     }
 
+    /** A server that restarts while an account is expired no longer runs its streams. */
+    List<Refusal> checkAccountsAreActive() {
+        return refuseForInactiveAccounts(context.streamsOfInactiveAccounts(), "Servers would not start them again after a restart");
+    }
+
+    private List<Refusal> refuseForInactiveAccounts(List<StreamAssessment> streams, String impact) {
+        List<String> accounts = streams.stream().map(stream -> context.snapshot().accountName(stream.account())).distinct().toList();
+        if (accounts.isEmpty()) {
+            return List.of();
+        }
+        return List.of(Refusal.of(Reason.ACCOUNT_INACTIVE, """
+                %s [has|have] expired, but still [has|have] streams. %s.
+                Renew each account, as `stretchc status TOPOLOGY` describes. Then run this command again.""", accounts, impact));
+    }
+
+    /** No replica of an expired account can move, so it would be lost with a server that leaves. */
+    List<Refusal> checkAccountsOnUndeclaredServersAreActive() {
+        List<StreamAssessment> stranded = context.streamsOfInactiveAccounts().stream().filter(stream -> stream.holders().stream().anyMatch(holder -> context.model(holder).isEmpty())).toList();
+        return refuseForInactiveAccounts(stranded, "Their replicas cannot move off the servers that are being removed");
+    }
+
     List<Refusal> checkSelectedStreamsExist() {
         return selectedStreams.stream()
                 .filter(selected -> context.streams(List.of(selected)).isEmpty())

@@ -236,7 +236,7 @@ public final class ScenarioSelector {
         return isChangePossible()
                 && !isChangeRefusedFor(Set.of(
                         Reason.TOO_FEW_SERVERS,
-                        Reason.INSUFFICIENT_STORAGE, Reason.ACCOUNT_LIMIT,
+                        Reason.INSUFFICIENT_STORAGE, Reason.ACCOUNT_LIMIT, Reason.ACCOUNT_INACTIVE,
                         Reason.VERSIONS,
                         Reason.DECLARED_VERSION_OUTDATED));
     }

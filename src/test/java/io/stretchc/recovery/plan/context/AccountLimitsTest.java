@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.recovery.plan.LossEntry;
+import java.time.Instant;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.recovery.plan.WarningKind;
@@ -98,5 +100,21 @@ class AccountLimitsTest {
         assertThat(limited.consumers()).extracting(ConsumerLoss::outcome).containsExactly(ConsumerLoss.Outcome.LOST);
         assertThat(LostSite.ids(unlimited)).contains("scale-APP-single").doesNotContain("shift-APP-single");
         assertThat(unlimited.consumers()).isEmpty();
+    }
+
+@Test
+    void anExpiredAccountBlocksRestartsButNoFailover() {
+        World world = Tenants.healthy("2.12.15");
+        Tenants.add(world, "orders", "us_1", "us_2", "emea_1");
+        List<AccountState> expired = List.of(new AccountState(Tenants.SHOP, "Shop", AccountState.Status.EXPIRED, Instant.EPOCH, List.of(), List.of()));
+
+        PlanResult restart = Tenants.result(Tenants.input(world.snapshot().withAccounts(expired)), LostSite.change(List.of(), List.of(new ServerName("us_3"))));
+        world.killed("us_1", "us_2", "us_3").leaderless();
+        Plan failover = LostSite.planned(Tenants.result(Tenants.input(world.snapshot().withAccounts(expired)), new Scenario.Recover(Tenants.US)));
+
+        LostSite.refusedFor(Refusal.Reason.ACCOUNT_INACTIVE, restart);
+        assertThat(failover.steps()).noneMatch(step -> Tenants.id("orders").equals(step.action().stream()));
+        assertThat(failover.losses()).extracting(LossEntry::id).contains(Tenants.id("orders"));
+        assertThat(failover.streamsLeftToOwners()).containsEntry(Tenants.id("orders"), OwnerTask.State.UNAVAILABLE);
     }
 }
