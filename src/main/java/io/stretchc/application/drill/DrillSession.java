@@ -335,7 +335,8 @@ record DrillSession(
             throws DrillException {
         int runs = 0;
         for (int attempt = 1; ; attempt++) {
-            Path planFile = outputDirectory.resolve(results.nextPlanNumber() + "-" + nameOfPlan(arguments) + "-plan.yaml");
+            Path planFile =
+                    outputDirectory.resolve(results.nextPlanNumber() + "-" + nameOfPlan(arguments) + "-plan.yaml");
             boolean created = createPlan(arguments, planFile);
             Instant plannedAt = Instant.now();
             if (!created) {

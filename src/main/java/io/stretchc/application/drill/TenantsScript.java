@@ -54,7 +54,8 @@ record TenantsScript() implements DrillScript {
         for (int plans = 0; !areAllServersRunning(session); plans++) {
             if (plans == MAX_FAILBACK_PLANS) {
                 throw DrillException.violation(Messages.format(
-                        "%s plans after the failover did not rebuild %s.", plans, session.target().label()));
+                        "%s plans after the failover did not rebuild %s.",
+                        plans, session.target().label()));
             }
             continueAfterViolation(session, session::planAndApplyFailback);
         }
@@ -63,7 +64,8 @@ record TenantsScript() implements DrillScript {
     private static boolean areAllServersRunning(DrillSession session) throws DrillException {
         ClusterModel cluster = session.topology().backbone();
         long running = Processes.findRunning(session.labState().servers()).keySet().stream()
-                .filter(server -> server.cluster().equals(cluster.name()) && !server.role().votesOnly())
+                .filter(server -> server.cluster().equals(cluster.name())
+                        && !server.role().votesOnly())
                 .count();
         return running >= cluster.servers().size();
     }
@@ -87,7 +89,7 @@ record TenantsScript() implements DrillScript {
         session.shell().runOrFail("observe", session.commandLine(List.of("observe"), "-o", baseline));
         tenants.killSiteWhileWriting(session);
         session.beginInTarget(DrillPhase.FAIL_OVER);
-        continueAfterViolation(session, () -> session.planAndApply( "--lost", site, "--since", baseline));
+        continueAfterViolation(session, () -> session.planAndApply("--lost", site, "--since", baseline));
         tenants.checkPlan(TenantReport.Event.FAILED_OVER, session.target());
     }
 

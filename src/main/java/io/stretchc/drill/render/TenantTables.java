@@ -67,9 +67,7 @@ final class TenantTables {
 
     private static List<String> notesOn(TenantReport.Step step) {
         var notes = new ArrayList<String>();
-        step.spread()
-                .ifPresent(spread -> notes.add(
-                        formatShare(spread.again(), spread.before()) + " streams that spanned sites span them again."));
+        step.spread().map(TenantTables::describeSpread).ifPresent(notes::add);
         int messages = step.messages().map(TenantReport.Losses::unreadable).orElse(0);
         int positions = step.positions().map(TenantReport.Losses::unreadable).orElse(0);
         if (messages + positions > 0) {
@@ -78,6 +76,13 @@ final class TenantTables {
                     + " have a surviving replica, but could not be read.");
         }
         return notes;
+    }
+
+    private static String describeSpread(TenantReport.Spread spread) {
+        String again = formatShare(spread.again(), spread.before()) + " streams that spanned sites span them again.";
+        return spread.leftToOwners() == 0
+                ? again
+                : again + " The plan left " + Messages.formatNumber(spread.leftToOwners()) + " to their owners.";
     }
 
     private static String formatLosses(TenantReport.Losses losses) {

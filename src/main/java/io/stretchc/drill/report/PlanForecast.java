@@ -1,31 +1,28 @@
 package io.stretchc.drill.report;
 
-import io.stretchc.recovery.plan.OwnerTask;
-import java.util.Map;
 import io.stretchc.drill.random.TenantConsumer;
 import io.stretchc.drill.random.TenantStream;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * What a plan says that tenants will lose.
  *
- * @param unavailable the streams that the plan leaves to their owners, and that accept no writes until they act
+ * @param leftToOwners the state of the streams that only their owners can repair
  */
-public record PlanForecast(List<LossEntry> losses, List<ConsumerLoss> consumers, List<StreamId> unavailable) {
-    /** Combines a plan with those that were created to continue it. The last one says what stays unavailable. */
+public record PlanForecast(List<LossEntry> losses, List<ConsumerLoss> consumers, Map<StreamId, OwnerTask.State> leftToOwners) {
+    /** Combines a plan with those that were created to continue it. The last one says what is left to owners. */
     public static PlanForecast of(List<Plan> plans) {
         return new PlanForecast(
                 plans.stream().flatMap(plan -> plan.losses().stream()).toList(),
                 plans.stream().flatMap(plan -> plan.consumers().stream()).toList(),
-                plans.get(plans.size() - 1).streamsLeftToOwners().entrySet().stream()
-                        .filter(entry -> entry.getValue() == OwnerTask.State.UNAVAILABLE)
-                        .map(Map.Entry::getKey)
-                        .toList());
+                plans.get(plans.size() - 1).streamsLeftToOwners());
     }
 
     /** Returns whether the loss report covers a message: the stream is at risk, and its best replica ended earlier. */
@@ -50,7 +47,13 @@ public record PlanForecast(List<LossEntry> losses, List<ConsumerLoss> consumers,
     }
 
     public boolean namesAsUnavailable(TenantStream stream) {
-        return unavailable.contains(stream.id());
+        return leftToOwners.get(stream.id()) == OwnerTask.State.UNAVAILABLE;
+    }
+
+    /** Returns whether the plan says that only the owner can give a stream its replicas. */
+    public boolean leavesReplicasToOwner(TenantStream stream) {
+        OwnerTask.State state = leftToOwners.get(stream.id());
+        return state != null && state != OwnerTask.State.STALLED;
     }
 
     private Stream<LossEntry> lossesOf(TenantStream stream) {

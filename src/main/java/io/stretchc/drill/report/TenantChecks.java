@@ -79,6 +79,7 @@ public final class TenantChecks {
         List<TenantStream> notSpread = spreadBeforeLoss.stream()
                 .filter(stream -> isRestore && !probe.spread().contains(stream))
                 .toList();
+        List<TenantStream> unnamedNotSpread = notSpread.stream().filter(stream -> !forecast.leavesReplicasToOwner(stream)).toList();
         var step = new TenantReport.Step(
                 event,
                 site,
@@ -88,7 +89,7 @@ public final class TenantChecks {
                 Optional.of(summarize(positions, unnamedPositions)),
                 isRestore
                         ? Optional.of(new TenantReport.Spread(
-                                spreadBeforeLoss.size(), spreadBeforeLoss.size() - notSpread.size()))
+                                spreadBeforeLoss.size(), spreadBeforeLoss.size() - notSpread.size(), notSpread.size() - unnamedNotSpread.size()))
                         : Optional.empty());
         List<TenantStream> unexpected = findUnexpectedlyUnavailable(forecast, probe);
         check(
@@ -120,7 +121,7 @@ public final class TenantChecks {
         check(
                 step,
                 "Streams that spanned sites before the loss no longer do",
-                notSpread.stream().map(TenantStream::path));
+                unnamedNotSpread.stream().map(TenantStream::path));
         probe.unavailable().keySet().stream()
                 .filter(stream -> !unexpected.contains(stream))
                 .forEach(stillUnavailable::add);

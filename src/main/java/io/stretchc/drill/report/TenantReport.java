@@ -81,8 +81,13 @@ public record TenantReport(
             @JsonProperty("not_named") int unnamed,
             @JsonProperty("unreadable") int unreadable) {}
 
-    /** How many streams had replicas in several sites before the loss, and how many of those have that again. */
+    /**
+     * How many streams had replicas in several sites before the loss, and how many of those have that again.
+     *
+     * @param leftToOwners how many of the others the plan has left to their owners
+     */
     public record Spread(
             @JsonProperty("before") int before,
-            @JsonProperty("again") int again) {}
+            @JsonProperty("again") int again,
+ @JsonProperty("left_to_owners") int leftToOwners) {}
 }

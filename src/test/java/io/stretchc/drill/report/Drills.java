@@ -166,7 +166,7 @@ public final class Drills {
                         lost,
                         Optional.of(new TenantReport.Losses(1200, 5, 2, 3)),
                         Optional.of(new TenantReport.Losses(25, 1, 0, 0)),
-                        Optional.of(new TenantReport.Spread(20, 19))));
+                        Optional.of(new TenantReport.Spread(20, 19, 1))));
         return new DrillReport(
                 "tenants",
                 "STRETCH",

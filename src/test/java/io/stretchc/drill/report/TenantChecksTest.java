@@ -12,6 +12,7 @@ import io.stretchc.drill.report.TenantChecks.Reading;
 import io.stretchc.drill.report.TenantReport.Event;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.OwnerTask;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,8 +29,8 @@ class TenantChecksTest {
     private static final Probe IN_ONE_SITE = new Probe(Map.of(), List.of());
     private static final Probe WITHOUT_QUORUM =
             new Probe(Map.of(STREAM, UnavailabilityCause.NO_QUORUM_WITHOUT_CREDENTIALS), List.of());
-    private static final PlanForecast SILENT = new PlanForecast(List.of(), List.of(), List.of());
-    private static final PlanForecast STAYS_UNAVAILABLE = new PlanForecast(List.of(), List.of(), List.of(STREAM.id()));
+    private static final PlanForecast SILENT = new PlanForecast(List.of(), List.of(), Map.of());
+    private static final PlanForecast STAYS_UNAVAILABLE = new PlanForecast(List.of(), List.of(), Map.of(STREAM.id(), OwnerTask.State.UNAVAILABLE));
 
     private final TenantChecks checks =
             new TenantChecks(new TenantWorkload(List.of(TENANT), List.of(STREAM), List.of(CONSUMER)));
@@ -49,7 +50,7 @@ class TenantChecksTest {
         checks.recordAndCheck(
                 Event.FAILED_OVER,
                 "us",
-                new PlanForecast(List.of(entry), List.of(), List.of()),
+                new PlanForecast(List.of(entry), List.of(), Map.of()),
                 IN_ONE_SITE,
                 messages,
                 nothingLost());
@@ -67,7 +68,7 @@ class TenantChecksTest {
         checks.recordAndCheck(
                 Event.FAILED_OVER,
                 "us",
-                new PlanForecast(List.of(), List.of(entry), List.of()),
+                new PlanForecast(List.of(), List.of(entry), Map.of()),
                 IN_ONE_SITE,
                 nothingLost(),
                 positions);
@@ -118,7 +119,16 @@ class TenantChecksTest {
 
         apply(Event.RESTORED, SILENT, IN_ONE_SITE);
         assertThat(checks.violations()).hasSize(1);
-        assertThat(lastStep().spread()).contains(new TenantReport.Spread(1, 0));
+        assertThat(lastStep().spread()).contains(new TenantReport.Spread(1, 0, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNDER_REPLICATED, 1, 0", "STALLED, 0, 1"})
+    void aStreamWhoseReplicasAreLeftToItsOwnerNeedNotSpanSites(OwnerTask.State state, int left, int violations) {
+        apply(Event.RESTORED, new PlanForecast(List.of(), List.of(), Map.of(STREAM.id(), state)), IN_ONE_SITE);
+
+        assertThat(checks.violations()).hasSize(violations);
+        assertThat(lastStep().spread()).contains(new TenantReport.Spread(1, 0, left));
     }
 
     private void apply(Event event, PlanForecast forecast, Probe probe) {
