@@ -45,6 +45,8 @@ final class TenantApplications {
     /** The last acknowledged stream sequence of each durable consumer that was not found to have lost it. */
     private final Map<TenantConsumer, Long> positions = new LinkedHashMap<>();
 
+    private int appliedPlans;
+
     private enum Finding {
         KEPT,
         LOST,
@@ -135,6 +137,11 @@ final class TenantApplications {
         }
     }
 
+    /** Notes that the messages from now on come after another plan. */
+    void countAppliedPlan() {
+        appliedPlans++;
+    }
+
     /** Writes once to each stream except mirrors, and returns the streams that did not acknowledge it. */
     Set<TenantStream> write(TenantConnections connections, List<TenantStream> streams) throws DrillException {
         List<Write> writes =
@@ -159,7 +166,7 @@ final class TenantApplications {
             if (sequence == 0 || reply.error().isPresent()) {
                 return new Write(acknowledged, /* complete= */ false);
             }
-            acknowledged.add(new Acknowledged(stream, sequence, request.payload()));
+            acknowledged.add(new Acknowledged(stream, sequence, request.payload(), appliedPlans));
         }
         return new Write(acknowledged, /* complete= */ true);
     }

@@ -131,6 +131,7 @@ final class TenantDrill {
     /** Probes the streams, reads back messages and positions, and compares that with the plan that was applied last. */
     void checkPlan(Event event, DrillTarget target) throws DrillException {
         session.progress().begin(DrillPhase.PROBE);
+        applications.countAppliedPlan();
         PlanForecast forecast = PlanForecast.of(session.results().takeApprovedPlans());
         try (TenantConnections connections = connect()) {
             Observation observation = probeUntil(

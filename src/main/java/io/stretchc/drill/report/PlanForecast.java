@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  *
  * @param leftToOwners the state of the streams that only their owners can repair
  */
-public record PlanForecast(List<LossEntry> losses, List<ConsumerLoss> consumers, Map<StreamId, OwnerTask.State> leftToOwners) {
+public record PlanForecast(
+        List<LossEntry> losses, List<ConsumerLoss> consumers, Map<StreamId, OwnerTask.State> leftToOwners) {
     /** Combines a plan with those that were created to continue it. The last one says what is left to owners. */
     public static PlanForecast of(List<Plan> plans) {
         return new PlanForecast(

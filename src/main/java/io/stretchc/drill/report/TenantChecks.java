@@ -21,9 +21,10 @@ public final class TenantChecks {
     private final List<String> violations = new ArrayList<>();
     /** The streams that a plan has named, and that have been unavailable since. A later plan may not see them. */
     private final Set<TenantStream> stillUnavailable = new HashSet<>();
-    /** What the plans since the last loss of a site have said. */
+    /** What the plan of each step has said. */
     private final List<PlanForecast> forecasts = new ArrayList<>();
 
+    private int plansBeforeLoss;
     private List<TenantStream> spreadBeforeLoss = List.of();
     private List<TenantStream> spread = List.of();
 
@@ -35,8 +36,12 @@ public final class TenantChecks {
      */
     public record Probe(Map<TenantStream, UnavailabilityCause> unavailable, List<TenantStream> spread) {}
 
-    /** A message that a stream has acknowledged. */
-    public record Acknowledged(TenantStream stream, long sequence, String payload) {}
+    /**
+     * A message that a stream has acknowledged.
+     *
+     * @param earlierPlans how many steps had applied a plan by then. Those plans cannot have named the message.
+     */
+    public record Acknowledged(TenantStream stream, long sequence, String payload, int earlierPlans) {}
 
     /**
      * The result of reading back messages or consumer positions.
@@ -54,7 +59,7 @@ public final class TenantChecks {
     public void record(Event event, String site, Probe probe) {
         if (event == Event.LOST) {
             spreadBeforeLoss = spread;
-            forecasts.clear();
+            plansBeforeLoss = forecasts.size();
         }
         add(new TenantReport.Step(event, site, countWritable(probe), groupByCause(probe)), probe);
     }
@@ -69,17 +74,19 @@ public final class TenantChecks {
             Reading<TenantConsumer> positions) {
         forecasts.add(forecast);
         List<Acknowledged> unnamedMessages = messages.lost().stream()
-                .filter(message ->
-                        forecasts.stream().noneMatch(f -> f.namesMessage(message.stream(), message.sequence())))
+                .filter(message -> forecastsAfter(message.earlierPlans())
+                        .noneMatch(f -> f.namesMessage(message.stream(), message.sequence())))
                 .toList();
         List<TenantConsumer> unnamedPositions = positions.lost().stream()
-                .filter(consumer -> forecasts.stream().noneMatch(f -> f.namesPosition(consumer)))
+                .filter(consumer -> forecastsAfter(plansBeforeLoss).noneMatch(f -> f.namesPosition(consumer)))
                 .toList();
         boolean isRestore = event == Event.RESTORED;
         List<TenantStream> notSpread = spreadBeforeLoss.stream()
                 .filter(stream -> isRestore && !probe.spread().contains(stream))
                 .toList();
-        List<TenantStream> unnamedNotSpread = notSpread.stream().filter(stream -> !forecast.leavesReplicasToOwner(stream)).toList();
+        List<TenantStream> unnamedNotSpread = notSpread.stream()
+                .filter(stream -> !forecast.leavesReplicasToOwner(stream))
+                .toList();
         var step = new TenantReport.Step(
                 event,
                 site,
@@ -89,7 +96,9 @@ public final class TenantChecks {
                 Optional.of(summarize(positions, unnamedPositions)),
                 isRestore
                         ? Optional.of(new TenantReport.Spread(
-                                spreadBeforeLoss.size(), spreadBeforeLoss.size() - notSpread.size(), notSpread.size() - unnamedNotSpread.size()))
+                                spreadBeforeLoss.size(),
+                                spreadBeforeLoss.size() - notSpread.size(),
+                                notSpread.size() - unnamedNotSpread.size()))
                         : Optional.empty());
         List<TenantStream> unexpected = findUnexpectedlyUnavailable(forecast, probe);
         check(
@@ -126,6 +135,11 @@ public final class TenantChecks {
                 .filter(stream -> !unexpected.contains(stream))
                 .forEach(stillUnavailable::add);
         add(step, probe);
+    }
+
+    /** Skips the given number of plans, and all that came before the last loss of a site. */
+    private Stream<PlanForecast> forecastsAfter(int plans) {
+        return forecasts.stream().skip(Math.max(plans, plansBeforeLoss));
     }
 
     /** Returns the streams that accept no writes, although no plan has said so. */

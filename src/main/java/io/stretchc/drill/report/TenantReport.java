@@ -89,5 +89,5 @@ public record TenantReport(
     public record Spread(
             @JsonProperty("before") int before,
             @JsonProperty("again") int again,
- @JsonProperty("left_to_owners") int leftToOwners) {}
+            @JsonProperty("left_to_owners") int leftToOwners) {}
 }

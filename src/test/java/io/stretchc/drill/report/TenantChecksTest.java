@@ -30,7 +30,8 @@ class TenantChecksTest {
     private static final Probe WITHOUT_QUORUM =
             new Probe(Map.of(STREAM, UnavailabilityCause.NO_QUORUM_WITHOUT_CREDENTIALS), List.of());
     private static final PlanForecast SILENT = new PlanForecast(List.of(), List.of(), Map.of());
-    private static final PlanForecast STAYS_UNAVAILABLE = new PlanForecast(List.of(), List.of(), Map.of(STREAM.id(), OwnerTask.State.UNAVAILABLE));
+    private static final PlanForecast STAYS_UNAVAILABLE =
+            new PlanForecast(List.of(), List.of(), Map.of(STREAM.id(), OwnerTask.State.UNAVAILABLE));
 
     private final TenantChecks checks =
             new TenantChecks(new TenantWorkload(List.of(TENANT), List.of(STREAM), List.of(CONSUMER)));
@@ -45,7 +46,7 @@ class TenantChecksTest {
     @CsvSource({"ONE_COPY_ALIVE, 6, 0", "ONE_COPY_ALIVE, 5, 1", "MAJORITY_ALIVE, 6, 1"})
     void aLostMessageMustFollowTheLastSequenceOfAStreamAtRisk(LossEntry.Impact impact, long sequence, int violations) {
         var entry = new LossEntry("AKEY", "ORDERS", impact, List.of(), 5, 5, "", null);
-        var messages = new Reading<>(6, List.of(new Acknowledged(STREAM, sequence, "m")), List.of());
+        var messages = new Reading<>(6, List.of(new Acknowledged(STREAM, sequence, "m", 0)), List.of());
 
         checks.recordAndCheck(
                 Event.FAILED_OVER,
@@ -76,9 +77,21 @@ class TenantChecksTest {
         assertThat(checks.violations()).hasSize(violations);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 1"})
+    void aPlanNamesOnlyMessagesThatWereAcknowledgedBeforeIt(int earlierPlans, int violations) {
+        LossEntry entry = LossEntry.withoutSurvivor(STREAM.id(), 3, "");
+        apply(Event.FAILED_OVER, new PlanForecast(List.of(entry), List.of(), Map.of()), IN_ONE_SITE);
+        var messages = new Reading<>(1, List.of(new Acknowledged(STREAM, 1, "m", earlierPlans)), List.of());
+
+        checks.recordAndCheck(Event.RESTORED, "us", SILENT, HEALTHY, messages, nothingLost());
+
+        assertThat(checks.violations()).hasSize(violations);
+    }
+
     @Test
     void aMessageOfAWritableStreamMustBeReadable() {
-        var messages = new Reading<>(1, List.of(), List.of(new Acknowledged(STREAM, 1, "m")));
+        var messages = new Reading<>(1, List.of(), List.of(new Acknowledged(STREAM, 1, "m", 0)));
 
         checks.recordAndCheck(Event.FAILED_OVER, "us", SILENT, IN_ONE_SITE, messages, nothingLost());
 
