@@ -445,8 +445,7 @@ final class StepRepairs {
             List<ConsumerState> stuck = stream.in(snapshot).stream()
                     .flatMap(state -> state.consumers().stream()
                             .filter(consumer -> consumer.isLeaderless(peer -> isReachable(peer, snapshot))
-                                    || consumer.isUnderReplicated(
-                                            state.members().size())))
+                                    || consumer.isUnderReplicated(countLastingPeers(state))))
                     .toList();
             return stuck.isEmpty()
                     ? Optional.empty()
@@ -456,6 +455,14 @@ final class StepRepairs {
         @Override
         public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
             return session.consumerRepairs.finishRescale(stream, snapshot).map(StepRepairs.this::request);
+        }
+
+        /**
+         * A moving stream has its old and its new peers, and its consumers drop the old ones first. Scaling such a
+         * consumer up again can give it a lost server as a peer, and then it has no quorum (2.10.27).
+         */
+        private static int countLastingPeers(StreamState state) {
+            return Math.min(state.members().size(), state.config().replicas());
         }
     }
 }
