@@ -1,22 +1,23 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.recovery.steps.StreamId;
-import java.util.Set;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
-import java.util.Optional;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.cluster.snapshot.Member;
-import io.stretchc.recovery.plan.LossEntry;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
-import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.recovery.plan.ConsumerLoss;
-import java.util.stream.Collectors;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Names the streams and durable consumers that were only on lost servers, from a snapshot taken before the loss. No
@@ -78,7 +79,14 @@ final class EarlierSnapshotLosses {
                 && areAllLost(stream.members());
     }
 
+    /** A group can still count peers that an earlier failover removed. Those have no replica to offer either. */
     private boolean areAllLost(List<Member> peers) {
-        return !peers.isEmpty() && peers.stream().allMatch(peer -> peer.isAnyOf(context.allNamesInSite()));
+        return peers.stream().anyMatch(peer -> peer.isAnyOf(context.allNamesInSite()))
+                && peers.stream().allMatch(peer -> peer.isAnyOf(context.allNamesInSite()) || isGoneAlready(peer));
+    }
+
+    private boolean isGoneAlready(Member peer) {
+        ClusterSnapshot earlier = Objects.requireNonNull(context.input().earlierSnapshot());
+        return earlier.meta().now().leader() != null && !earlier.meta().hasMember(peer.peer());
     }
 }

@@ -108,6 +108,17 @@ class SystemAccountRecoveryTest {
     }
 
     @Test
+    void aStreamThatStillCountsARemovedPeerIsLostWithItsLastReplica() {
+        World before = Tenants.healthy("2.15.4");
+        Tenants.add(before, "gone", "us_3", "removed_1");
+        PlanInput input = Tenants.input(Tenants.healthy("2.15.4").killed("us_1", "us_2", "us_3").leaderless().snapshot());
+
+        Plan plan = LostSite.planned(Tenants.result(input.withEarlierSnapshot(before.snapshot()), FAILOVER));
+
+        assertThat(plan.losses()).extracting(LossEntry::id).contains(Tenants.id("gone"));
+    }
+
+    @Test
     void anEarlierSnapshotNamesWhatNoServerLists() {
         World before = Tenants.healthy("2.15.4");
         Tenants.add(before, "gone", "us_3");
