@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.ReplacementResolver;
@@ -9,6 +10,7 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.simulate.ExpectedEndStates;
 import io.stretchc.recovery.simulate.World;
@@ -53,11 +55,19 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
         Set<StreamId> unrepaired = findStreamsLeftUnrepaired();
+        snapshot.streams().stream().filter(this::hasUnavailableOrigin).map(StreamId::of).forEach(unrepaired::add);
         return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
                 .invariants()
                 .describeViolations(new CheckContext(
                         withUndeclaredMembers(current, snapshot), snapshot, earlier, null, ConfigComparison.UNKNOWN),
                         (account, stream) -> unrepaired.contains(new StreamId(account, stream)));
+    }
+
+    /** A mirror or source cannot follow an origin that stays unavailable until its owner acts. */
+    private boolean hasUnavailableOrigin(StreamState stream) {
+        return stream.now().origins().stream()
+                .map(origin -> plan.streamsLeftToOwners().get(new StreamId(stream.account(), origin.name())))
+                .anyMatch(OwnerTask.State.UNAVAILABLE::equals);
     }
 
     /**
