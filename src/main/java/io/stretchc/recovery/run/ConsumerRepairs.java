@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates the calls of the consumer repairs, which take two requests: the first scales a durable consumer down or
@@ -107,24 +107,41 @@ final class ConsumerRepairs {
 
     /** Creates the call that scales a consumer of this stream back up; empty if no such repair is pending. */
     Optional<Call> finishRescale(StreamId stream, ClusterSnapshot snapshot) {
-        return finishFirst(
-                stream, snapshot, saved -> findExisting(saved, snapshot).isPresent());
-    }
-
-    /** Creates the call that creates a deleted consumer of this stream again; empty if no such repair is pending. */
-    Optional<Call> finishRecreation(StreamId stream, ClusterSnapshot snapshot) {
-        return finishFirst(
-                stream, snapshot, saved -> findExisting(saved, snapshot).isEmpty());
-    }
-
-    private Optional<Call> finishFirst(StreamId stream, ClusterSnapshot snapshot, Predicate<SavedConsumer> filter) {
-        return pending.stream()
-                .filter(saved -> saved.stream().equals(stream) && filter.test(saved))
+        return findPending(stream)
+                .filter(saved -> findExisting(saved, snapshot).isPresent())
                 .findFirst()
-                .map(saved -> new Call(
-                        "restore the configuration of the consumer " + Messages.quote(saved.name()),
-                        RETRY_INTERVAL,
-                        () -> finish(saved, snapshot)));
+                .map(saved -> finishCall(saved, () -> finish(saved, snapshot)));
+    }
+
+    /**
+     * Creates the call that creates a deleted consumer of this stream again; empty if no such repair is pending.
+     *
+     * <p>While the stream has lost peers, the meta leader can assign a new single-replica consumer to one of them, and
+     * the request gets no response (2.10.27). Only a deletion makes it choose again.
+     */
+    Optional<Call> finishRecreation(StreamId stream, ClusterSnapshot snapshot, Set<ServerName> lostServers) {
+        boolean hasLostPeer = stream.in(snapshot)
+                .filter(state -> lostServers.stream().anyMatch(state::hasMember))
+                .isPresent();
+        return findPending(stream)
+                .filter(saved -> findExisting(saved, snapshot).isEmpty())
+                .findFirst()
+                .map(saved -> finishCall(saved, () -> {
+                    if (hasLostPeer
+                            && ParsedConsumerConfig.parse(saved.config()).replicas() == 1) {
+                        delete(saved);
+                    }
+                    return finish(saved, snapshot);
+                }));
+    }
+
+    private Stream<SavedConsumer> findPending(StreamId stream) {
+        return pending.stream().filter(saved -> saved.stream().equals(stream));
+    }
+
+    private static Call finishCall(SavedConsumer saved, Call.Making request) {
+        return new Call(
+                "restore the configuration of the consumer " + Messages.quote(saved.name()), RETRY_INTERVAL, request);
     }
 
     /**
