@@ -28,7 +28,11 @@ final class PlanOptions {
     @Nullable
     String snapshotFile;
 
-    @Option(names = "--since", paramLabel = "FILE", description = "A snapshot from before the loss. The plan then also names lost streams and consumers that no server lists.")
+    @Option(
+            names = "--since",
+            paramLabel = "FILE",
+            description =
+                    "A snapshot from before the loss. The plan then also names lost streams and consumers that no server lists.")
     @Nullable
     String earlierSnapshotFile;
 
@@ -41,7 +45,9 @@ final class PlanOptions {
                 console,
                 new PlanRequest(
                         topologyFile,
-                        snapshotFile, earlierSnapshotFile, outputFile,
+                        snapshotFile,
+                        earlierSnapshotFile,
+                        outputFile,
                         detailedExitCode,
                         /* isAppliedNext= */ false,
                         connectionOptions.connection()));

@@ -37,7 +37,9 @@ final class PlanOverrides {
             description = "Only remove stale peers, and servers that the topology does not declare.")
     private boolean removesStalePeers;
 
-    @Option(names = "--rebalance", description = "Spread replicas over sites and servers, and leaders over their preferred servers.")
+    @Option(
+            names = "--rebalance",
+            description = "Spread replicas over sites and servers, and leaders over their preferred servers.")
     private boolean rebalances;
 
     /**

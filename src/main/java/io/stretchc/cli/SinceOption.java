@@ -1,12 +1,9 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.platform.text.Messages;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -40,7 +40,8 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
         boolean siteRejoins = plan.scenario() instanceof Scenario.Bridge || plan.scenario() instanceof Scenario.Return;
         return plan.losses().stream()
                 .sorted(Comparator.comparingLong(LossRow::messagesAtStake).reversed())
-                .map(loss -> (siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss)).withName(plan.displayName(loss.id())))
+                .map(loss -> (siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss))
+                        .withName(plan.displayName(loss.id())))
                 .sorted(Comparator.comparing(LossRow::severity))
                 .toList();
     }

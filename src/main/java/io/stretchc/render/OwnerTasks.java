@@ -1,11 +1,11 @@
 package io.stretchc.render;
 
-import io.stretchc.recovery.plan.PlanAccount;
-import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.platform.text.Messages;
-import java.util.List;
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanAccount;
 import java.util.Comparator;
+import java.util.List;
 
 /** Groups what a plan leaves to the owners of accounts, for the plan in each format and for the end of {@code apply}. */
 public final class OwnerTasks {
@@ -26,14 +26,16 @@ public final class OwnerTasks {
     static List<Group> groupAll(Plan plan, int maxNamedStreams) {
         return plan.accounts().stream()
                 .sorted(Comparator.comparing(PlanAccount::displayName))
-                .flatMap(account -> Grouping.byKey(account.tasks(), task -> List.of(task.state(), task.reason())).stream()
-                        .map(tasks -> group(account, tasks, maxNamedStreams)))
+                .flatMap(account ->
+                        Grouping.byKey(account.tasks(), task -> List.of(task.state(), task.reason())).stream()
+                                .map(tasks -> group(account, tasks, maxNamedStreams)))
                 .toList();
     }
 
     private static Group group(PlanAccount account, List<OwnerTask> tasks, int maxNamedStreams) {
         OwnerTask first = tasks.get(0);
-        List<String> streams = tasks.stream().map(task -> Messages.quote(task.stream())).toList();
+        List<String> streams =
+                tasks.stream().map(task -> Messages.quote(task.stream())).toList();
         String summary = Messages.format(
                 "Account `%s`, %s %s: %s. %s",
                 account.displayName(),
@@ -41,7 +43,12 @@ public final class OwnerTasks {
                 describe(first.state()),
                 Messages.joinAbbreviated(streams, maxNamedStreams, maxNamedStreams),
                 first.reason());
-        return new Group(summary, tasks.stream().flatMap(task -> task.commands().stream()).map(Messages::escapeControls).toList());
+        return new Group(
+                summary,
+                tasks.stream()
+                        .flatMap(task -> task.commands().stream())
+                        .map(Messages::escapeControls)
+                        .toList());
     }
 
     private static String describe(OwnerTask.State state) {
@@ -72,7 +79,8 @@ public final class OwnerTasks {
         var text = new StringBuilder("\n" + HEADING + "\n");
         groups.stream().limit(PlanSummary.MAX_TEXT_ROWS).forEach(group -> text.append(renderSummary(group, screen)));
         if (groups.size() > PlanSummary.MAX_TEXT_ROWS) {
-            text.append("  " + PlanDescriptions.describeOmitted(groups.size() - PlanSummary.MAX_TEXT_ROWS, "row") + "\n");
+            text.append(
+                    "  " + PlanDescriptions.describeOmitted(groups.size() - PlanSummary.MAX_TEXT_ROWS, "row") + "\n");
         }
         if (!view.file().isEmpty()) {
             text.append("  For their commands: " + Messages.escapeControls(view.detailsCommand()) + "\n");

@@ -110,7 +110,9 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
                 formatSentence.apply(PlanDescriptions.describeEmptyLossReport(plan)),
                 buildLossTable(LossRow.ofStreams(plan), "stream"),
                 buildLossTable(LossRow.ofConsumers(plan), "row"),
-                OwnerTasks.groupAll(plan, MAX_ROWS).stream().map(this::buildOwnerTasks).toList(),
+                OwnerTasks.groupAll(plan, MAX_ROWS).stream()
+                        .map(this::buildOwnerTasks)
+                        .toList(),
                 formatAll(plan.warnings()),
                 formatName.apply(PlanSummary.describeSteps(plan)),
                 PlanTimeEstimate.describe(plan),
@@ -127,7 +129,8 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
     }
 
     private OwnerVariables<S> buildOwnerTasks(OwnerTasks.Group group) {
-        return new OwnerVariables<>(formatSentence.apply(group.summary()), group.commands(), Markdown.fenceFor(group.commands()));
+        return new OwnerVariables<>(
+                formatSentence.apply(group.summary()), group.commands(), Markdown.fenceFor(group.commands()));
     }
 
     private LossTable<S> buildLossTable(List<LossRow> rows, String noun) {

@@ -1,8 +1,5 @@
 package io.stretchc.render;
 
-import io.stretchc.recovery.steps.MoveReplica;
-import io.stretchc.recovery.steps.MoveConsumerLeaders;
-import java.util.stream.Collectors;
 import static io.stretchc.render.ShellText.quoteMessage;
 import static io.stretchc.render.ShellText.quoteName;
 
@@ -22,6 +19,8 @@ import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.NatsCommand;
 import io.stretchc.recovery.steps.RestartServer;
@@ -45,6 +44,7 @@ import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Returns the lines of a shell runbook that perform the action of a step. {@link ShellPlan} adds the checks of its
@@ -214,7 +214,9 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     /** A request is refused for a server that has no replica, so only one of them moves anything. */
     @Override
     public List<String> moveReplica(MoveReplica action) {
-        String requests = step.byHand().commands().stream().map(command -> "accepted " + command).collect(Collectors.joining(" || "));
+        String requests = step.byHand().commands().stream()
+                .map(command -> "accepted " + command)
+                .collect(Collectors.joining(" || "));
         return List.of("move_replica() { " + requests + "; }", retryUntilSuccess("move_replica"));
     }
 

@@ -1,7 +1,5 @@
 package io.stretchc.render;
 
-import io.stretchc.recovery.plan.Plan;
-import java.util.List;
 import static io.stretchc.render.ShellCheck.automatic;
 import static io.stretchc.render.ShellCheck.manual;
 import static io.stretchc.render.ShellCheck.partial;
@@ -9,11 +7,13 @@ import static io.stretchc.render.ShellText.quoteName;
 import static io.stretchc.render.ShellText.quoteNames;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamCondition;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** How a shell runbook checks each kind of condition. The shell functions are defined in {@code plan.sh}. */
@@ -147,7 +147,8 @@ record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visit
     @Override
     public ShellCheck streamFullyReplicated(StreamCondition.StreamFullyReplicated condition) {
         if (!plan.hasCredentialsFor(condition.stream())) {
-            return automatic(countHolders(condition, condition.lastSequence(), List.of(), "-eq " + condition.replicas()));
+            return automatic(
+                    countHolders(condition, condition.lastSequence(), List.of(), "-eq " + condition.replicas()));
         }
         return partial(
                 "fully_replicated " + condition.replicas() + " " + condition.lastSequence() + " "
@@ -159,7 +160,8 @@ record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visit
     @Override
     public ShellCheck streamCurrent(StreamCondition.StreamCurrent condition) {
         if (!plan.hasCredentialsFor(condition.stream())) {
-            return automatic(countHolders(condition, condition.lastSequence(), List.of(), "-ge " + condition.reachableReplicas()));
+            return automatic(countHolders(
+                    condition, condition.lastSequence(), List.of(), "-ge " + condition.reachableReplicas()));
         }
         return automatic("most " + condition.reachableReplicas() + " " + condition.lastSequence() + " "
                 + streamInfoCommand(condition));
@@ -177,7 +179,8 @@ record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visit
 
     @Override
     public ShellCheck newPeersFilled(StreamCondition.NewPeersFilled condition) {
-        return manual("See the replicas in `nats server request jetstream --streams " + ShellWord.quote("--account=" + condition.stream().account()) + " " + contexts.system() + "`.");
+        return manual("See the replicas in `nats server request jetstream --streams "
+                + ShellWord.quote("--account=" + condition.stream().account()) + " " + contexts.system() + "`.");
     }
 
     /** The script waits for the end of the move, which also satisfies the condition. */
@@ -192,8 +195,11 @@ record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visit
     }
 
     /** Returns a test of how many of the servers, or of all if there are none, have the stream up to a sequence. */
-    private static String countHolders(StreamCondition condition, long sequence, List<ServerName> servers, String comparison) {
-        return ("holders " + comparison + " " + sequence + " " + accountAndStream(condition) + " " + quoteNames(servers)).strip();
+    private static String countHolders(
+            StreamCondition condition, long sequence, List<ServerName> servers, String comparison) {
+        return ("holders " + comparison + " " + sequence + " " + accountAndStream(condition) + " "
+                        + quoteNames(servers))
+                .strip();
     }
 
     @Override

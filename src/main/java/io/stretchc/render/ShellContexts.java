@@ -1,10 +1,10 @@
 package io.stretchc.render;
 
-import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,9 @@ final class ShellContexts {
         system = findContextOption(plan.steps().get(0)).orElse(CONTEXT_OPTION + "SYS");
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();
-            if (stream != null && !step.action().is(Trait.USES_SYSTEM_ACCOUNT) && !optionByAccount.containsKey(stream.account())) {
+            if (stream != null
+                    && !step.action().is(Trait.USES_SYSTEM_ACCOUNT)
+                    && !optionByAccount.containsKey(stream.account())) {
                 findContextOption(step).ifPresent(option -> optionByAccount.put(stream.account(), option));
             }
         }

@@ -62,7 +62,10 @@ public record TextPlan(Screen screen, TextLines text) {
             addHeader(view);
             addChanges(plan, maxRows);
             text.add("\n" + new TextPlanLosses(plan, screen, maxRows).render());
-            text.add(detail == StepDetail.FULL ? OwnerTasks.renderInFull(plan, screen) : OwnerTasks.renderSummary(view, screen));
+            text.add(
+                    detail == StepDetail.FULL
+                            ? OwnerTasks.renderInFull(plan, screen)
+                            : OwnerTasks.renderSummary(view, screen));
             addWarnings(plan);
             addSteps(view, detail);
             if (!view.file().isEmpty()) {

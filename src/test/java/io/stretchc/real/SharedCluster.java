@@ -1,24 +1,25 @@
 package io.stretchc.real;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.plan.Plan;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.InputStream;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nats.client.Message;
+import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.plan.Plan;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Two sites of three servers, started from compiled files. Applications create the streams of the account {@code SHOP},
@@ -77,10 +78,13 @@ final class SharedCluster implements AutoCloseable {
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
         out = CompiledTopologies.compileText("t.yaml", TOPOLOGY.formatted(version, home, PASSWORD_HASH), home);
         servers = RealCluster.boot(Binaries.of(version), out.resolve("C"), home, environment);
-        try (var view = SystemView.connect(RealCluster.clientOptions(URL).userInfo("sys", PASSWORD).build())) {
-            servers.awaitMetaGroup(view, Stream.concat(EAST.stream(), WEST.stream()).toList());
+        try (var view = SystemView.connect(
+                RealCluster.clientOptions(URL).userInfo("sys", PASSWORD).build())) {
+            servers.awaitMetaGroup(
+                    view, Stream.concat(EAST.stream(), WEST.stream()).toList());
         }
-        shop = TestClient.connect(RealCluster.clientOptions(URL).userInfo("shop", PASSWORD).build());
+        shop = TestClient.connect(
+                RealCluster.clientOptions(URL).userInfo("shop", PASSWORD).build());
     }
 
     /** Gives stretchc the credentials of {@code SHOP} from now on. */
@@ -90,19 +94,33 @@ final class SharedCluster implements AutoCloseable {
 
     /** Creates a stream whose subject is its name, with a message that its durable consumer has received. */
     void createStream(String name, int replicas, String... tags) {
-        String placement = Stream.of(tags).map(tag -> '"' + tag + '"').collect(Collectors.joining(",", "\"placement\":{\"tags\":[", "]}"));
-        request("$JS.API.STREAM.CREATE." + name, "{\"name\":\"%s\",\"num_replicas\":%s,%s}".formatted(name, replicas, placement));
+        String placement = Stream.of(tags)
+                .map(tag -> '"' + tag + '"')
+                .collect(Collectors.joining(",", "\"placement\":{\"tags\":[", "]}"));
+        request(
+                "$JS.API.STREAM.CREATE." + name,
+                "{\"name\":\"%s\",\"num_replicas\":%s,%s}".formatted(name, replicas, placement));
         publish(name);
-        request("$JS.API.CONSUMER.CREATE." + name + ".reader", "{\"stream_name\":\"%s\",\"config\":{\"durable_name\":\"reader\",\"ack_policy\":\"none\"}}".formatted(name));
+        request(
+                "$JS.API.CONSUMER.CREATE." + name + ".reader",
+                "{\"stream_name\":\"%s\",\"config\":{\"durable_name\":\"reader\",\"ack_policy\":\"none\"}}"
+                        .formatted(name));
         await().until(() -> {
-            shop.connection().request("$JS.API.CONSUMER.MSG.NEXT." + name + ".reader", "{\"no_wait\":true}".getBytes(StandardCharsets.UTF_8), REQUEST_TIMEOUT);
+            shop.connection()
+                    .request(
+                            "$JS.API.CONSUMER.MSG.NEXT." + name + ".reader",
+                            "{\"no_wait\":true}".getBytes(StandardCharsets.UTF_8),
+                            REQUEST_TIMEOUT);
             return ackFloor(name) == 1;
         });
     }
 
     /** Removes the placement of a stream, which leaves its replicas where they are. */
     void removePlacement(String name) {
-        request("$JS.API.STREAM.UPDATE." + name, "{\"name\":\"%s\",\"num_replicas\":%s}".formatted(name, peers(name).size()));
+        request(
+                "$JS.API.STREAM.UPDATE." + name,
+                "{\"name\":\"%s\",\"num_replicas\":%s}"
+                        .formatted(name, peers(name).size()));
     }
 
     /** Publishes until a message is acknowledged, and returns its sequence. */
@@ -124,17 +142,23 @@ final class SharedCluster implements AutoCloseable {
 
     List<String> peers(String stream) {
         JsonNode group = streamInfo(stream).path("cluster");
-        return Stream.concat(Stream.of(group.path("leader").asText()), group.path("replicas").findValuesAsText("name").stream()).sorted().toList();
+        return Stream.concat(
+                        Stream.of(group.path("leader").asText()),
+                        group.path("replicas").findValuesAsText("name").stream())
+                .sorted()
+                .toList();
     }
 
     /** Repeats a request of the application until it succeeds. */
     private JsonNode request(String subject, String body) {
-        return await().pollDelay(Duration.ZERO).until(
-                () -> {
-                    Message reply = shop.connection().request(subject, body.getBytes(StandardCharsets.UTF_8), REQUEST_TIMEOUT);
-                    return JSON.readTree(reply == null ? new byte[0] : reply.getData());
-                },
-                reply -> reply.isObject() && !reply.has("error"));
+        return await().pollDelay(Duration.ZERO)
+                .until(
+                        () -> {
+                            Message reply = shop.connection()
+                                    .request(subject, body.getBytes(StandardCharsets.UTF_8), REQUEST_TIMEOUT);
+                            return JSON.readTree(reply == null ? new byte[0] : reply.getData());
+                        },
+                        reply -> reply.isObject() && !reply.has("error"));
     }
 
     void kill(List<String> names) {
@@ -142,27 +166,41 @@ final class SharedCluster implements AutoCloseable {
     }
 
     CommandRun stretchc(String command, String... options) {
-        Stream<String> arguments = Stream.concat(Stream.of(command, home.resolve("t.yaml").toString()), Stream.of(options));
+        Stream<String> arguments =
+                Stream.concat(Stream.of(command, home.resolve("t.yaml").toString()), Stream.of(options));
         return CommandRun.run(environment, arguments.toArray(String[]::new));
     }
 
     CommandRun okToStop(String first, String second) {
-        return CommandRun.run(environment, "ok-to-stop", first, second, home.resolve("t.yaml").toString());
+        return CommandRun.run(
+                environment, "ok-to-stop", first, second, home.resolve("t.yaml").toString());
     }
 
     /** Creates a plan with these options, applies it, and returns it. */
     Plan planAndApply(String... options) throws IOException {
         Path file = Files.createTempDirectory(home, "plan").resolve("plan.yaml");
         await().untilAsserted(() -> {
-            CommandRun planned = stretchc("plan", Stream.concat(Stream.of(options), Stream.of("-o", file.toString())).toArray(String[]::new));
+            CommandRun planned = stretchc(
+                    "plan",
+                    Stream.concat(Stream.of(options), Stream.of("-o", file.toString()))
+                            .toArray(String[]::new));
             assertThat(planned.code()).as("%s", planned).isZero();
         });
         Plan plan;
         try (InputStream in = Files.newInputStream(file)) {
             plan = ((PlanCodec.Reading.Good) new PlanCodec().read(in, Integer.MAX_VALUE)).plan();
         }
-        var arguments = new ArrayList<>(List.of("apply", file.toString(), "--approve", PlanFiles.readId(file), "--out", out.toString(), "--topology", home.resolve("t.yaml").toString()));
-        plan.sitesToAttest().forEach(site -> arguments.addAll(List.of("--attest-lost", site.text(), "--reason", "a test")));
+        var arguments = new ArrayList<>(List.of(
+                "apply",
+                file.toString(),
+                "--approve",
+                PlanFiles.readId(file),
+                "--out",
+                out.toString(),
+                "--topology",
+                home.resolve("t.yaml").toString()));
+        plan.sitesToAttest()
+                .forEach(site -> arguments.addAll(List.of("--attest-lost", site.text(), "--reason", "a test")));
         CommandRun applied = CommandRun.run(environment, arguments.toArray(String[]::new));
         assertThat(applied.code()).as("%s", applied).isZero();
         return plan;
@@ -171,14 +209,22 @@ final class SharedCluster implements AutoCloseable {
     /** Runs a command that a plan has left to the owner of {@code SHOP}, until the server accepts it. */
     void runAsOwner(String command) {
         Path output = home.resolve("owner.log");
-        var builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true).redirectOutput(output.toFile());
+        var builder = new ProcessBuilder("sh", "-c", command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
         builder.environment().clear();
-        builder.environment().putAll(Map.of(
-                "PATH", NatsCli.find().orElseThrow().toAbsolutePath().getParent() + ":/usr/bin:/bin",
-                "HOME", home.toString(),
-                "NATS_URL", URL,
-                "NATS_USER", "shop",
-                "NATS_PASSWORD", PASSWORD));
+        builder.environment()
+                .putAll(Map.of(
+                        "PATH",
+                        NatsCli.find().orElseThrow().toAbsolutePath().getParent() + ":/usr/bin:/bin",
+                        "HOME",
+                        home.toString(),
+                        "NATS_URL",
+                        URL,
+                        "NATS_USER",
+                        "shop",
+                        "NATS_PASSWORD",
+                        PASSWORD));
         await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             int code = builder.start().waitFor();
             assertThat(code).as("%s: %s", command, Files.readString(output)).isZero();

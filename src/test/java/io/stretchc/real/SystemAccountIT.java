@@ -1,26 +1,26 @@
 package io.stretchc.real;
 
-import io.stretchc.recovery.steps.StreamId;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
+import static org.awaitility.Awaitility.await;
+
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.StreamId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Stream;
-import java.util.Set;
-import io.stretchc.recovery.plan.Plan;
-import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.recovery.plan.OwnerTask;
-import java.util.Map;
-import java.util.List;
-import java.util.function.Function;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failover, failback, drain and rebalance on servers from compiled files, with only the system account. */
 final class SystemAccountIT {
@@ -78,7 +78,10 @@ final class SystemAccountIT {
     }
 
     private static void runOwnerTasks(SharedCluster cluster, Plan plan) {
-        plan.accounts().stream().flatMap(account -> account.tasks().stream()).flatMap(task -> task.commands().stream()).forEach(cluster::runAsOwner);
+        plan.accounts().stream()
+                .flatMap(account -> account.tasks().stream())
+                .flatMap(task -> task.commands().stream())
+                .forEach(cluster::runAsOwner);
     }
 
     @Test
@@ -102,20 +105,28 @@ final class SystemAccountIT {
             }
             cluster.createStream("tagged", 3, "ha:1");
             var isDone = new AtomicBoolean();
-            CompletableFuture<List<Long>> acknowledged = CompletableFuture.supplyAsync(() -> writeUntil(isDone, cluster));
+            CompletableFuture<List<Long>> acknowledged =
+                    CompletableFuture.supplyAsync(() -> writeUntil(isDone, cluster));
 
             try {
                 cluster.planAndApply("--rebalance");
 
-                streams.forEach(stream -> assertThat(sitesOf(cluster, stream)).as(stream).hasSize(2));
+                streams.forEach(stream ->
+                        assertThat(sitesOf(cluster, stream)).as(stream).hasSize(2));
                 Map<String, Long> load = Stream.concat(streams.stream(), Stream.of("tagged"))
                         .flatMap(stream -> cluster.peers(stream).stream())
                         .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-                assertThat(load).hasSize(6).allSatisfy((server, replicas) -> assertThat(replicas).isBetween(2L, 3L));
+                assertThat(load)
+                        .hasSize(6)
+                        .allSatisfy((server, replicas) -> assertThat(replicas).isBetween(2L, 3L));
 
                 cluster.planAndApply("--drain", "w2,w3");
 
-                streams.forEach(stream -> assertThat(cluster.peers(stream)).as(stream).hasSize(3).filteredOn(List.of("w2", "w3")::contains).hasSizeLessThan(2));
+                streams.forEach(stream -> assertThat(cluster.peers(stream))
+                        .as(stream)
+                        .hasSize(3)
+                        .filteredOn(List.of("w2", "w3")::contains)
+                        .hasSizeLessThan(2));
                 CommandRun stoppable = cluster.okToStop("w2", "w3");
                 assertThat(stoppable.code()).as("%s", stoppable).isZero();
             } finally {
@@ -123,14 +134,18 @@ final class SystemAccountIT {
             }
             List<Long> sequences = acknowledged.get();
             assertThat(sequences).hasSizeGreaterThan(1).isSorted().doesNotHaveDuplicates();
-            assertThat(cluster.streamInfo("s1").at("/state/messages").asLong()).isGreaterThanOrEqualTo(sequences.get(sequences.size() - 1));
-            streams.forEach(stream -> assertThat(cluster.ackFloor(stream)).as(stream).isOne());
+            assertThat(cluster.streamInfo("s1").at("/state/messages").asLong())
+                    .isGreaterThanOrEqualTo(sequences.get(sequences.size() - 1));
+            streams.forEach(
+                    stream -> assertThat(cluster.ackFloor(stream)).as(stream).isOne());
         }
     }
 
     private static List<Long> writeUntil(AtomicBoolean isDone, SharedCluster cluster) {
         var sequences = new ArrayList<Long>();
-        await().forever().pollInterval(Duration.ofMillis(20)).until(() -> sequences.add(cluster.publish("s1")) && isDone.get());
+        await().forever()
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> sequences.add(cluster.publish("s1")) && isDone.get());
         return sequences;
     }
 
@@ -150,8 +165,10 @@ final class SystemAccountIT {
             cluster.planAndApply("--rebalance");
 
             for (String stream : streams) {
-                assertThat(cluster.streamInfo(stream).at("/cluster/leader").asText()).isEqualTo("w1");
-                assertThat(cluster.consumerInfo(stream).at("/cluster/leader").asText()).isEqualTo("w1");
+                assertThat(cluster.streamInfo(stream).at("/cluster/leader").asText())
+                        .isEqualTo("w1");
+                assertThat(cluster.consumerInfo(stream).at("/cluster/leader").asText())
+                        .isEqualTo("w1");
             }
         }
     }

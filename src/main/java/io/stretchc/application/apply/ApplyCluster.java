@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import java.util.function.UnaryOperator;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.Connection;
@@ -36,6 +35,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +112,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     private ClusterSnapshot observe(UnaryOperator<Observer> scope) throws QueryFault {
         ServerPingMonitor monitor = systemConnection();
         try {
-            Observer observer = scope.apply(new Observer(monitor, new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now));
+            Observer observer =
+                    scope.apply(new Observer(monitor, new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now));
             ClusterSnapshot snapshot = observer.observe(LiveCluster.expected(topology));
             lastMembers = snapshot.ownClusterServers();
             return snapshot;

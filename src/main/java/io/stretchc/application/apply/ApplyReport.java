@@ -1,7 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.render.PlanView;
-import io.stretchc.render.OwnerTasks;
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
@@ -17,6 +15,8 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.render.OwnerTasks;
+import io.stretchc.render.PlanView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PlanRequest(
         String file,
-        @Nullable String snapshot, @Nullable String since,
+        @Nullable String snapshot,
+        @Nullable String since,
         @Nullable String output,
         boolean detailedExitCode,
         boolean isAppliedNext,

@@ -60,7 +60,8 @@ public record RecommendationPresenter(
             return Guidance.of(List.of());
         }
         // These plans are never shown or written, so they need no file name and no fingerprint.
-        var input = new PlanInput(topology.topology(), new Plan.Source("", topology.hash()), snapshot, "", null).withoutCredentialsFor(snapshot.accountsWithoutCredentials());
+        var input = new PlanInput(topology.topology(), new Plan.Source("", topology.hash()), snapshot, "", null)
+                .withoutCredentialsFor(snapshot.accountsWithoutCredentials());
         Console quiet = console.withoutMessages();
         var presenter = new RecommendationPresenter(
                 quiet, new PlanVerifier(), ConfigChangeGoal.withDefaults(quiet), Answers.NONE, commandArguments);

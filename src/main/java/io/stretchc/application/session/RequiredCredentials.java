@@ -1,7 +1,5 @@
 package io.stretchc.application.session;
 
-import static io.stretchc.recovery.steps.Trait.WAITS;
-
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ContextSpec;
@@ -9,7 +7,6 @@ import io.stretchc.language.topology.UserSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -40,7 +37,8 @@ public final class RequiredCredentials {
             text.append("\n  ")
                     .append(Messages.sanitize(plan.accountName(account)))
                     .append(": ")
-                    .append(describeSource(cluster, account).orElse("--account-context " + Messages.sanitize(account) + "=NAME"));
+                    .append(describeSource(cluster, account)
+                            .orElse("--account-context " + Messages.sanitize(account) + "=NAME"));
         }
         return text.toString();
     }

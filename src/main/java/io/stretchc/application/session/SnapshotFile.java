@@ -1,8 +1,8 @@
 package io.stretchc.application.session;
 
-import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
@@ -51,18 +51,16 @@ public final class SnapshotFile {
     }
 
     /** Reads the snapshot of {@code --since}, and checks that it is of the topology's cluster; null for null. */
-    public static @Nullable ClusterSnapshot readEarlier(@Nullable String name, Console console, ResolvedTopology topology) {
+    public static @Nullable ClusterSnapshot readEarlier(
+            @Nullable String name, Console console, ResolvedTopology topology) {
         ClusterSnapshot snapshot = name == null ? null : read(name, console);
-        if (snapshot != null
-                && !snapshot.cluster().equals(topology.backbone().name())) {
+        if (snapshot != null && !snapshot.cluster().equals(topology.backbone().name())) {
             throw new CommandExitException(
                     ExitCode.INVALID,
-                    Messages.format(
-                            """
+                    Messages.format("""
                             the --since snapshot is from cluster `%s`, but the topology describes `%s`
 
-                            Pass a snapshot of the same cluster.""",
-                            snapshot.cluster(), topology.backbone().name()));
+                            Pass a snapshot of the same cluster.""", snapshot.cluster(), topology.backbone().name()));
         }
         return snapshot;
     }

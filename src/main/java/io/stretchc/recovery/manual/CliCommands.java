@@ -1,9 +1,9 @@
 package io.stretchc.recovery.manual;
 
-import java.util.ArrayList;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,8 @@ public final class CliCommands {
     /** Creates a stream by a raw request, because the CLI has no options for some settings. */
     public String createStream(StreamId stream, String config) {
         String subject = "$JS.API.STREAM.CREATE." + stream.name();
-        return "nats " + requestCommand(subject, config) + " " + ShellWord.joinQuoted(contextOption(stream.account()), subject, config);
+        return "nats " + requestCommand(subject, config) + " "
+                + ShellWord.joinQuoted(contextOption(stream.account()), subject, config);
     }
 
     public static List<String> tagOptions(List<String> tags) {

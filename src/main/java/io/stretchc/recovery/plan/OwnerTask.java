@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Stored;
 import java.util.List;
-import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * What a plan leaves to the owner of an account, because it needs that account's credentials, higher limits or a decision about its data.

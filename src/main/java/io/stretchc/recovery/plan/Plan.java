@@ -1,11 +1,5 @@
 package io.stretchc.recovery.plan;
 
-import java.util.TreeSet;
-import java.util.TreeMap;
-import io.stretchc.recovery.steps.StreamId;
-import java.util.SortedSet;
-import java.util.SortedMap;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -14,9 +8,15 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +62,19 @@ public record Plan(
             @Nullable StepId pointOfNoReturn,
             List<String> warnings,
             List<Step> steps) {
-        this(scenario, cluster, version, topology, snapshot, strategy, losses, consumers, pointOfNoReturn, warnings, steps, List.of());
+        this(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                pointOfNoReturn,
+                warnings,
+                steps,
+                List.of());
     }
 
     /**
@@ -112,19 +124,25 @@ public record Plan(
 
     /** Returns the ids of the accounts in which the plan uses only the system account. */
     public SortedSet<String> accountsWithoutCredentials() {
-        return accounts.stream().filter(PlanAccount::lacksCredentials).map(PlanAccount::id).collect(Collectors.toCollection(TreeSet::new));
+        return accounts.stream()
+                .filter(PlanAccount::lacksCredentials)
+                .map(PlanAccount::id)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns whether steps and repairs may use the credentials of a stream's account. */
     public boolean hasCredentialsFor(StreamId stream) {
-        return findAccount(stream.account()).filter(PlanAccount::lacksCredentials).isEmpty();
+        return findAccount(stream.account())
+                .filter(PlanAccount::lacksCredentials)
+                .isEmpty();
     }
 
     /** Returns the streams that the plan leaves to the owners of their accounts, with the worst state of each. */
     public SortedMap<StreamId, OwnerTask.State> streamsLeftToOwners() {
         var states = new TreeMap<StreamId, OwnerTask.State>();
         for (PlanAccount account : accounts) {
-            account.tasks().forEach(task -> states.putIfAbsent(new StreamId(account.id(), task.stream()), task.state()));
+            account.tasks()
+                    .forEach(task -> states.putIfAbsent(new StreamId(account.id(), task.stream()), task.state()));
         }
         return states;
     }

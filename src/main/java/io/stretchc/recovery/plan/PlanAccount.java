@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Stored;
 import java.util.List;
-import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * What a plan records of an account besides its id. Most accounts need no such record.
@@ -14,7 +14,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public record PlanAccount(
         @JsonProperty("id") String id,
         @JsonProperty("name") @Stored(optional = true) String name,
-        @JsonProperty("without_credentials") @Stored(optional = true) boolean lacksCredentials,
+
+        @JsonProperty("without_credentials") @Stored(optional = true)
+        boolean lacksCredentials,
+
         @JsonProperty("tasks") @Stored(optional = true) List<OwnerTask> tasks) {
 
     /** Returns the name if there is one, and otherwise the id. It is not escaped. */

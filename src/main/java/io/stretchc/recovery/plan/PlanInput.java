@@ -1,7 +1,5 @@
 package io.stretchc.recovery.plan;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.RunningStandbys;
@@ -16,7 +14,9 @@ import io.stretchc.release.Technique;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,12 +55,30 @@ public record PlanInput(
 
     /** Returns this input with the usable backups, and the reasons why others are not. */
     public PlanInput withBackups(SortedMap<StreamId, Backup> usable, List<String> reasons) {
-        return new PlanInput(topology, source, snapshot, fingerprint, technique, usable, reasons, accountsWithoutCredentials, earlierSnapshot);
+        return new PlanInput(
+                topology,
+                source,
+                snapshot,
+                fingerprint,
+                technique,
+                usable,
+                reasons,
+                accountsWithoutCredentials,
+                earlierSnapshot);
     }
 
     /** Returns this input for a plan that must do without the credentials of these accounts. */
     public PlanInput withoutCredentialsFor(SortedSet<String> accounts) {
-        return new PlanInput(topology, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, accounts, earlierSnapshot);
+        return new PlanInput(
+                topology,
+                source,
+                snapshot,
+                fingerprint,
+                technique,
+                backups,
+                unusableBackupReasons,
+                accounts,
+                earlierSnapshot);
     }
 
     /**
@@ -69,12 +87,23 @@ public record PlanInput(
      */
     PlanInput withCredentialsForDeclaredStreams() {
         var accounts = new TreeSet<>(accountsWithoutCredentials);
-        topology.source().streams().forEach(stream -> accounts.remove(stream.account().text()));
+        topology.source()
+                .streams()
+                .forEach(stream -> accounts.remove(stream.account().text()));
         return withoutCredentialsFor(accounts);
     }
 
     public PlanInput withEarlierSnapshot(@Nullable ClusterSnapshot earlier) {
-        return new PlanInput(topology, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, accountsWithoutCredentials, earlier);
+        return new PlanInput(
+                topology,
+                source,
+                snapshot,
+                fingerprint,
+                technique,
+                backups,
+                unusableBackupReasons,
+                accountsWithoutCredentials,
+                earlier);
     }
     /** Returns this input with running replacements declared in the place of the servers that they replaced. */
     public PlanInput withRunningReplacements() {
@@ -82,7 +111,16 @@ public record PlanInput(
     }
 
     private PlanInput with(ResolvedTopology other) {
-        return new PlanInput(other, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, accountsWithoutCredentials, earlierSnapshot);
+        return new PlanInput(
+                other,
+                source,
+                snapshot,
+                fingerprint,
+                technique,
+                backups,
+                unusableBackupReasons,
+                accountsWithoutCredentials,
+                earlierSnapshot);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.recovery.plan.maintenance.RebalancePlanner;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
@@ -21,6 +20,7 @@ import io.stretchc.recovery.plan.failover.RecoverPlanner;
 import io.stretchc.recovery.plan.hosts.StartPlanner;
 import io.stretchc.recovery.plan.maintenance.EvacuatePlanner;
 import io.stretchc.recovery.plan.maintenance.PurgePlanner;
+import io.stretchc.recovery.plan.maintenance.RebalancePlanner;
 import io.stretchc.recovery.plan.maintenance.RefillPlanner;
 import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
 import io.stretchc.recovery.plan.maintenance.StalePeers;

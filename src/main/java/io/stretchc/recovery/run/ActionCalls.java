@@ -1,7 +1,5 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.MoveReplica;
-import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import static io.stretchc.recovery.run.JetStreamApi.SYSTEM_ACCOUNT;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -36,6 +34,8 @@ import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -313,7 +313,8 @@ record ActionCalls(
     public Optional<Call> moveReplica(MoveReplica action) {
         return action.stream()
                 .in(snapshot)
-                .flatMap(state -> action.sources().stream().filter(state::hasMember).findFirst())
+                .flatMap(state ->
+                        action.sources().stream().filter(state::hasMember).findFirst())
                 .map(action::payload)
                 .map(payload -> new Call(action.subject() + " " + payload, REPLICA_MOVE_RETRY_INTERVAL, () -> {
                     Response response = api().request(SYSTEM_ACCOUNT, action.subject(), payload);

@@ -78,17 +78,21 @@ final class ConsumerRepairs {
      * deleted, as the removal of its server would do.
      */
     Call recreate(StreamId stream, List<ConsumerState> consumers) {
-        List<ConsumerState> ephemeral = consumers.stream().filter(consumer -> !consumer.durable()).toList();
+        List<ConsumerState> ephemeral =
+                consumers.stream().filter(consumer -> !consumer.durable()).toList();
         return ephemeral.isEmpty() ? recreateDurable(stream, consumers) : deleteEphemeral(stream, ephemeral);
     }
 
     private Call deleteEphemeral(StreamId stream, List<ConsumerState> consumers) {
-        return new Call("delete the ephemeral consumer " + formatNames(consumers) + " of " + stream.name(), RETRY_INTERVAL, () -> {
-            for (ConsumerState consumer : consumers) {
-                delete(new SavedConsumer(stream, consumer.name(), consumer.json()));
-            }
-            return Reply.success("deleted " + formatNames(consumers) + ", which had no replica left");
-        });
+        return new Call(
+                "delete the ephemeral consumer " + formatNames(consumers) + " of " + stream.name(),
+                RETRY_INTERVAL,
+                () -> {
+                    for (ConsumerState consumer : consumers) {
+                        delete(new SavedConsumer(stream, consumer.name(), consumer.json()));
+                    }
+                    return Reply.success("deleted " + formatNames(consumers) + ", which had no replica left");
+                });
     }
 
     private Call recreateDurable(StreamId stream, List<ConsumerState> consumers) {
@@ -153,7 +157,8 @@ final class ConsumerRepairs {
                 snapshot.ownClusterServers().stream().map(ServerState::peer).collect(Collectors.toSet());
         return stream.in(snapshot).stream()
                 .flatMap(state -> state.consumers().stream())
-                .filter(consumer -> (consumer.replicas() == 1 || !consumer.durable()) && consumer.members().size() > 1)
+                .filter(consumer -> (consumer.replicas() == 1 || !consumer.durable())
+                        && consumer.members().size() > 1)
                 .filter(consumer -> consumer.members().stream()
                         .anyMatch(peer -> peer.name() != null && lostServers.contains(peer.name())))
                 .filter(consumer -> consumer.hasLostQuorum(peer -> reachablePeerIds.contains(peer.peer())))

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.StreamCondition;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -11,6 +10,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
+import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
@@ -59,7 +59,8 @@ record LeaderCalls(
     Optional<Call> transferConsumerLeaders(StreamId stream, List<ServerName> preferred) {
         var requests = new TreeMap<String, String>();
         stream.in(snapshot).stream()
-                .flatMap(state -> new StreamCondition.ConsumerLeadersAmong(stream, preferred).findLedElsewhere(state).stream())
+                .flatMap(state ->
+                        new StreamCondition.ConsumerLeadersAmong(stream, preferred).findLedElsewhere(state).stream())
                 .filter(consumer -> consumer.now() != null)
                 .forEach(consumer -> requests.put(
                         CONSUMER_STEP_DOWN_PREFIX + stream.name() + "." + consumer.name(),

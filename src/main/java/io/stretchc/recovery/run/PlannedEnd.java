@@ -55,11 +55,19 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
         Set<StreamId> unrepaired = findStreamsLeftUnrepaired();
-        snapshot.streams().stream().filter(this::hasUnavailableOrigin).map(StreamId::of).forEach(unrepaired::add);
+        snapshot.streams().stream()
+                .filter(this::hasUnavailableOrigin)
+                .map(StreamId::of)
+                .forEach(unrepaired::add);
         return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
                 .invariants()
-                .describeViolations(new CheckContext(
-                        withUndeclaredMembers(current, snapshot), snapshot, earlier, null, ConfigComparison.UNKNOWN),
+                .describeViolations(
+                        new CheckContext(
+                                withUndeclaredMembers(current, snapshot),
+                                snapshot,
+                                earlier,
+                                null,
+                                ConfigComparison.UNKNOWN),
                         (account, stream) -> unrepaired.contains(new StreamId(account, stream)));
     }
 

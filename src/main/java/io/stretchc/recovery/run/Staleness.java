@@ -1,6 +1,5 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.Trait;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -11,6 +10,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

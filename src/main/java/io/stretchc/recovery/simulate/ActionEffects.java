@@ -1,7 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.recovery.steps.MoveReplica;
-import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 
 import io.stretchc.cluster.host.ServerLocation;
@@ -29,6 +27,8 @@ import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;

@@ -158,8 +158,11 @@ final class EndStateCheck extends SafetyCheck {
         for (StreamGroup stream : end.streams().values()) {
             boolean hasQuorum = stream.canElectLeader(reachable);
             // Without credentials a leader cannot be moved. It steps down when its server stops.
-            boolean keepsLeader = drained.contains(stream.leader()) && !trace.owners().lacksCredentials(stream.id());
-            boolean losesQuorum = hasQuorum && !stream.canElectLeader(others) && !trace.owners().mayStayUnavailable(stream.id());
+            boolean keepsLeader =
+                    drained.contains(stream.leader()) && !trace.owners().lacksCredentials(stream.id());
+            boolean losesQuorum = hasQuorum
+                    && !stream.canElectLeader(others)
+                    && !trace.owners().mayStayUnavailable(stream.id());
             if (keepsLeader || losesQuorum) {
                 report(
                         ViolationCause.DRAINED_SERVER_NEEDED,
@@ -205,7 +208,9 @@ final class EndStateCheck extends SafetyCheck {
         long availableServers = reachable.stream()
                 .filter(s -> end.meta().peers().contains(s) && roleOf(s) != Role.ARBITER)
                 .count();
-        if (hasPeerThatMayStayDown || trace.owners().mayStayUnderReplicated(stream.id()) || availableServers < stream.replicas()
+        if (hasPeerThatMayStayDown
+                || trace.owners().mayStayUnderReplicated(stream.id())
+                || availableServers < stream.replicas()
                 || hasUnsatisfiablePlacement(stream)
                 || (!isChangedByPlan && catchesUpByItself(stream))) {
             return;

@@ -150,7 +150,8 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
 
     @Override
     public ExpectedEndState rebalance(Scenario.Rebalance rebalance) {
-        return expectPeers(ServerGoal.RUNS).endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.CHANGED, Expectation.CHANGING);
+        return expectPeers(ServerGoal.RUNS)
+                .endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.CHANGED, Expectation.CHANGING);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.recovery.steps.StreamId;
-import java.util.Set;
-import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.OwnerTask;
-import java.util.Optional;
-import java.util.Map;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a plan says that it cannot do.

@@ -69,7 +69,10 @@ record PeerRemovalEffects(World world) {
      */
     private StreamGroup withoutSuccessor(StreamGroup stream, ServerName removed) {
         ServerName metaLeader = world.meta().leader();
-        return metaLeader != null && stream.peers().containsKey(metaLeader) && stream.peers().size() > 2 ? stream.withoutPeer(removed, PeerChange.STUCK)
+        return metaLeader != null
+                        && stream.peers().containsKey(metaLeader)
+                        && stream.peers().size() > 2
+                ? stream.withoutPeer(removed, PeerChange.STUCK)
                 : stream.withPeers(stream.peers(), null, PeerChange.STUCK);
     }
 

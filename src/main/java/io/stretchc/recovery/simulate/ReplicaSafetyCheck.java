@@ -151,11 +151,16 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         SortedSet<ServerName> reachable = after.reachableServers();
         if (stream != null
                 && after.generation() != Generation.RESCUE
-                && findFullestReplica(stream, reachable).filter(replica -> replica.lastSequence() > 0).isPresent()
+                && findFullestReplica(stream, reachable)
+                        .filter(replica -> replica.lastSequence() > 0)
+                        .isPresent()
                 && stream.canElectEmptyLeader(reachable)
                 && !before.canElectEmptyLeader(before().reachableServers())) {
-            reportOnce(ViolationCause.EMPTY_LEADER_POSSIBLE, stream.id(),
-                    "after the removal of " + server + ", the empty peers of " + stream.id() + " can elect a leader that has none of its messages");
+            reportOnce(
+                    ViolationCause.EMPTY_LEADER_POSSIBLE,
+                    stream.id(),
+                    "after the removal of " + server + ", the empty peers of " + stream.id()
+                            + " can elect a leader that has none of its messages");
         }
     }
 

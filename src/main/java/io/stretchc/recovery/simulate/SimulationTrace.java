@@ -26,7 +26,8 @@ record SimulationTrace(
         SortedMap<StreamId, LossEntry> losses,
         List<World> worlds,
         @Nullable Violation failure) {
-    static SimulationTrace simulate(World start, List<Step> steps, List<LossEntry> losses, ExpectedEndState expected, OwnerScope owners) {
+    static SimulationTrace simulate(
+            World start, List<Step> steps, List<LossEntry> losses, ExpectedEndState expected, OwnerScope owners) {
         List<Action> actions = steps.stream().map(Step::action).toList();
         var entries = new TreeMap<StreamId, LossEntry>();
         losses.forEach(e -> entries.put(e.id(), e));

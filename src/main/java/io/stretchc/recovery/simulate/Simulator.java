@@ -49,8 +49,10 @@ public final class Simulator {
                 .filter(server -> expected.servers().get(server) == ExpectedEndState.ServerGoal.RUNS)
                 .toList();
         var violations = new ArrayList<Violation>();
-        for (StreamBatch batch : StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses, owners)) {
-            SimulationTrace trace = SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected, owners);
+        for (StreamBatch batch :
+                StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses, owners)) {
+            SimulationTrace trace =
+                    SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected, owners);
             for (Violation violation : findViolations(trace)) {
                 violations.add(violation.atStep(batch.indexInPlan(violation.step(), plan)));
             }

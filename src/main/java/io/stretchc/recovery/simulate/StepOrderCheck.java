@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.recovery.plan.OwnerTask;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
@@ -16,6 +15,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.StreamId;
@@ -222,7 +222,9 @@ final class StepOrderCheck extends SafetyCheck {
     private void checkCredentials(Action action) {
         action.requiredAccount()
                 .filter(trace.owners().accountsWithoutCredentials()::contains)
-                .ifPresent(account -> report(ViolationCause.CREDENTIALS_MISSING, action.describe() + " needs the credentials of account " + account));
+                .ifPresent(account -> report(
+                        ViolationCause.CREDENTIALS_MISSING,
+                        action.describe() + " needs the credentials of account " + account));
     }
 
     /**
@@ -230,15 +232,24 @@ final class StepOrderCheck extends SafetyCheck {
      * election is random, so a plan that counts on the drop must choose the leader.
      */
     private void checkMetaLeaderIsChosen(Action action) {
-        if (action.removedMetaPeer() == null || step >= trace.completedSteps() || before().generation() == Generation.RESCUE || metaLeaderCandidates.size() == 1) {
+        if (action.removedMetaPeer() == null
+                || step >= trace.completedSteps()
+                || before().generation() == Generation.RESCUE
+                || metaLeaderCandidates.size() == 1) {
             return;
         }
         for (StreamGroup stream : before().streams().values()) {
             StreamGroup afterwards = after().stream(stream.id());
-            boolean dropsPeer = afterwards != null && afterwards.peers().size() < Math.min(stream.peers().size(), stream.replicas());
-            if (dropsPeer && stream.leader() == null && trace.owners().streams().get(stream.id()) == OwnerTask.State.UNDER_REPLICATED) {
-                report(ViolationCause.META_LEADER_NOT_CHOSEN, stream.id(),
-                        action.describe() + " gives " + stream.id() + " a quorum only if the meta leader has its replica");
+            boolean dropsPeer = afterwards != null
+                    && afterwards.peers().size() < Math.min(stream.peers().size(), stream.replicas());
+            if (dropsPeer
+                    && stream.leader() == null
+                    && trace.owners().streams().get(stream.id()) == OwnerTask.State.UNDER_REPLICATED) {
+                report(
+                        ViolationCause.META_LEADER_NOT_CHOSEN,
+                        stream.id(),
+                        action.describe() + " gives " + stream.id()
+                                + " a quorum only if the meta leader has its replica");
             }
         }
     }

@@ -52,7 +52,8 @@ record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<Lo
         return step < indices.size() ? indices.get(step) : plan.size();
     }
 
-    private static List<StreamId> findRepresentatives(World start, List<Step> plan, List<LossEntry> losses, OwnerScope owners) {
+    private static List<StreamId> findRepresentatives(
+            World start, List<Step> plan, List<LossEntry> losses, OwnerScope owners) {
         Map<StreamId, List<PlanElement>> elements = collectPlanElements(plan);
         Map<StreamId, LossEntry> lossEntries = new HashMap<>();
         losses.forEach(entry -> lossEntries.put(entry.id(), entry));

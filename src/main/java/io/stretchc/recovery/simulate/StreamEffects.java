@@ -1,8 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.MoveReplica;
-import java.util.Collections;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
@@ -11,8 +8,10 @@ import io.stretchc.recovery.simulate.Outcome.Refused;
 import io.stretchc.recovery.simulate.Outcome.Stuck;
 import io.stretchc.recovery.simulate.StreamGroup.PeerChange;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The effects of the actions that change one stream. */
 record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reachable) {
@@ -170,23 +170,32 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
      * of the request, the answer is 400/10005 and nothing changes (2.9.25 to 2.15.4).
      */
     Outcome moveReplica(MoveReplica move) {
-        List<ServerName> sources = move.sources().stream().filter(stream.peers()::containsKey).toList();
+        List<ServerName> sources = move.sources().stream()
+                .filter(source -> stream.peers().containsKey(source))
+                .toList();
         if (sources.size() <= move.remaining()) {
             return new AlreadyDone(world);
         }
         if (world.meta().leader() == null) {
-            return refused(ViolationCause.NO_META_LEADER, "the meta group has no leader, so the move fails (503/10008)");
+            return refused(
+                    ViolationCause.NO_META_LEADER, "the meta group has no leader, so the move fails (503/10008)");
         }
-        boolean hasAllPeers = stream.peers().size() == stream.replicas() && reachable.containsAll(stream.peers().keySet());
+        boolean hasAllPeers = stream.peers().size() == stream.replicas()
+                && reachable.containsAll(stream.peers().keySet());
         if (!hasAllPeers || stream.change() == PeerChange.STUCK) {
-            return stuck(ViolationCause.STREAM_STUCK, stream.id() + " lacks a peer or is still moving, so no replica can move");
+            return stuck(
+                    ViolationCause.STREAM_STUCK,
+                    stream.id() + " lacks a peer or is still moving, so no replica can move");
         }
         ServerName source = sources.get(0);
         StreamGroup without = stream.withoutPeer(source, stream.change());
-        List<String> tags = Stream.concat(stream.tags().stream(), move.tags().stream()).toList();
+        List<String> tags =
+                Stream.concat(stream.tags().stream(), move.tags().stream()).toList();
         Optional<ServerName> added = world.chooseAdditionalPeer(without.peers().keySet(), source, tags);
         if (added.isEmpty()) {
-            return refused(ViolationCause.NO_SUITABLE_PEERS, "no other server has the tags " + tags + " for a replica of " + stream.id() + " (400/10005)");
+            return refused(
+                    ViolationCause.NO_SUITABLE_PEERS,
+                    "no other server has the tags " + tags + " for a replica of " + stream.id() + " (400/10005)");
         }
         var peers = new TreeMap<>(without.peers());
         peers.put(added.get(), Collections.max(stream.peers().values()));
@@ -232,7 +241,8 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                     stream.id() + " has " + currentReplicas + " of " + replicas
                             + " replicas, and no other server matches " + stream.tags());
         }
-        StreamGroup filled = stream.withPeers(peers, stream.leader(), stream.change() == PeerChange.STUCK ? PeerChange.STUCK : PeerChange.NONE);
+        StreamGroup filled = stream.withPeers(
+                peers, stream.leader(), stream.change() == PeerChange.STUCK ? PeerChange.STUCK : PeerChange.NONE);
         return filled.equals(stream) ? new AlreadyDone(world) : new Done(world.with(filled));
     }
 

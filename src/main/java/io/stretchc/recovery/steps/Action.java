@@ -1,6 +1,5 @@
 package io.stretchc.recovery.steps;
 
-import java.util.OptionalInt;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
@@ -32,6 +31,7 @@ import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,19 +1,19 @@
 package io.stretchc.recovery.steps;
 
-import java.util.Set;
-import io.stretchc.language.topology.ServerName;
-import java.util.List;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.language.topology.ServerName;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Makes the leaders of a stream's durable consumers step down until preferred servers lead them. A consumer without a
  * replica on such a server is left alone.
  */
 @JsonTypeName("move_consumer_leaders")
-public record MoveConsumerLeaders(StreamId stream, @JsonProperty("preferred") List<ServerName> preferredServers)
-        implements StreamAction {
+public record MoveConsumerLeaders(
+        StreamId stream, @JsonProperty("preferred") List<ServerName> preferredServers) implements StreamAction {
 
     @Override
     public String title() {

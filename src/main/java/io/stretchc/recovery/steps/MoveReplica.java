@@ -1,21 +1,21 @@
 package io.stretchc.recovery.steps;
 
-import io.stretchc.platform.json.Stored;
-import java.util.Set;
-import io.stretchc.language.topology.ServerName;
-import java.util.List;
-import com.fasterxml.jackson.annotation.JsonTypeName;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.EnumSet;
-import java.util.Collections;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.ONLY_REBALANCES;
 import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.USES_SYSTEM_ACCOUNT;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.Stored;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Moves one replica of a stream to another server through the system account ({@code ACCOUNT.STREAM.MOVE}). The

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.steps;
 
-import java.util.OptionalInt;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
@@ -24,6 +23,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -262,7 +262,9 @@ public sealed interface StreamAction extends Action
             StreamId stream,
             @JsonProperty("replicas") int awaitedReplicas,
             @JsonProperty("away") @Stored(optional = true) int unavailableReplicas,
-            @JsonProperty("partial") @Stored(optional = true) boolean isPartial)
+
+            @JsonProperty("partial") @Stored(optional = true)
+            boolean isPartial)
             implements StreamAction {
         public AwaitStream(StreamId stream, int awaitedReplicas, int unavailableReplicas) {
             this(stream, awaitedReplicas, unavailableReplicas, /* isPartial= */ false);
@@ -270,7 +272,8 @@ public sealed interface StreamAction extends Action
 
         @Override
         public String title() {
-            String state = unavailableReplicas == 0 && !isPartial ? "fully replicated"
+            String state = unavailableReplicas == 0 && !isPartial
+                    ? "fully replicated"
                     : "current on " + Messages.formatCount(awaitedReplicas - unavailableReplicas, "server");
             return "Wait until " + stream.title() + " is " + state;
         }

@@ -1,10 +1,9 @@
 package io.stretchc.recovery.steps;
 
-import io.stretchc.release.Quorum;
-import io.stretchc.cluster.snapshot.ConsumerState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -13,6 +12,7 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
+import io.stretchc.release.Quorum;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
@@ -242,8 +242,6 @@ public sealed interface StreamCondition extends Condition {
                     && reachable.stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence));
         }
 
-        
-
         @Override
         public String describe() {
             return Messages.format("""
@@ -271,17 +269,22 @@ public sealed interface StreamCondition extends Condition {
      * One more empty peer then cannot give empty peers a quorum of their own.
      */
     @JsonTypeName("new_peers_filled")
-    record NewPeersFilled(StreamId stream, @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
+    record NewPeersFilled(
+            StreamId stream, @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            long reachable = state.members().stream().filter(member -> mayRunJetStream(snapshot, member)).count();
+            long reachable = state.members().stream()
+                    .filter(member -> mayRunJetStream(snapshot, member))
+                    .count();
             return reachable < Quorum.of(state.config().replicas())
                     || new StreamCurrent(stream, 1, lastSequence).holds(snapshot, state);
         }
 
         @Override
         public String describe() {
-            return Messages.format("the reachable replicas of stream `%s` are current%s, or have no quorum yet", stream.path(), describeSequence(lastSequence));
+            return Messages.format(
+                    "the reachable replicas of stream `%s` are current%s, or have no quorum yet",
+                    stream.path(), describeSequence(lastSequence));
         }
 
         @Override
@@ -340,12 +343,16 @@ public sealed interface StreamCondition extends Condition {
     record ReplicasLeaving(
             StreamId stream,
             @JsonProperty("servers") List<ServerName> servers,
-            @JsonProperty("remaining") @Stored(optional = true) int remaining)
+
+            @JsonProperty("remaining") @Stored(optional = true)
+            int remaining)
             implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
             boolean isMoving = state.members().size() > state.config().replicas();
-            return isMoving || (!state.members().isEmpty() && servers.stream().filter(state::hasMember).count() <= remaining);
+            return isMoving
+                    || (!state.members().isEmpty()
+                            && servers.stream().filter(state::hasMember).count() <= remaining);
         }
 
         @Override
@@ -367,8 +374,8 @@ public sealed interface StreamCondition extends Condition {
 
     /** One of the servers leads each durable consumer of the stream that has a replica on one of them. */
     @JsonTypeName("consumers_led")
-    record ConsumerLeadersAmong(StreamId stream, @JsonProperty("servers") List<ServerName> servers)
-            implements StreamCondition {
+    record ConsumerLeadersAmong(
+            StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
             return findLedElsewhere(state).isEmpty();
@@ -377,8 +384,10 @@ public sealed interface StreamCondition extends Condition {
         /** Returns the consumers that violate the condition, including those that are electing a leader. */
         public List<ConsumerState> findLedElsewhere(StreamState state) {
             return state.consumers().stream()
-                    .filter(consumer -> consumer.durable() && consumer.members().stream().anyMatch(peer -> peer.isAnyOf(servers)))
-                    .filter(consumer -> consumer.now() == null || !servers.contains(consumer.now().leader()))
+                    .filter(consumer ->
+                            consumer.durable() && consumer.members().stream().anyMatch(peer -> peer.isAnyOf(servers)))
+                    .filter(consumer -> consumer.now() == null
+                            || !servers.contains(consumer.now().leader()))
                     .toList();
         }
 
@@ -482,5 +491,8 @@ public sealed interface StreamCondition extends Condition {
         return lastSequence == 0 ? "" : " at sequence " + lastSequence + " or later";
     }
 
-private static boolean mayRunJetStream(ClusterSnapshot snapshot, Member member) { return snapshot.ownClusterServers().stream() .anyMatch( server -> server.peer().equals(member.peer()) && server.jetstream() != JetStream.DISABLED); }
+    private static boolean mayRunJetStream(ClusterSnapshot snapshot, Member member) {
+        return snapshot.ownClusterServers().stream()
+                .anyMatch(server -> server.peer().equals(member.peer()) && server.jetstream() != JetStream.DISABLED);
+    }
 }

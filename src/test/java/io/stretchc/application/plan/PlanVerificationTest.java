@@ -130,7 +130,13 @@ class PlanVerificationTest {
 
     private PlanCreator planMaking(PlanVerifier.Prover prover) {
         var request = new PlanRequest(
-                file, snapshot, /* since= */ null, output, /* detailedExitCode= */ false, /* isAppliedNext= */ false, Connection.NONE);
+                file,
+                snapshot,
+                /* since= */ null,
+                output,
+                /* detailedExitCode= */ false,
+                /* isAppliedNext= */ false,
+                Connection.NONE);
         return new PlanCreator(console(), request, new PlanVerifier(prover));
     }
 

@@ -46,7 +46,19 @@ public final class AlteredPlans {
     }
 
     public static Plan accounts(Plan plan, List<PlanAccount> accounts) {
-        return new Plan(plan.scenario(), plan.cluster(), plan.version(), plan.topology(), plan.snapshot(), plan.strategy(), plan.losses(), plan.consumers(), plan.pointOfNoReturn(), plan.warnings(), plan.steps(), accounts);
+        return new Plan(
+                plan.scenario(),
+                plan.cluster(),
+                plan.version(),
+                plan.topology(),
+                plan.snapshot(),
+                plan.strategy(),
+                plan.losses(),
+                plan.consumers(),
+                plan.pointOfNoReturn(),
+                plan.warnings(),
+                plan.steps(),
+                accounts);
     }
 
     public static Step action(Step step, Action action) {

@@ -26,7 +26,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             "recover-scattered",
             "recover-copied",
             "recover-scaled",
- "bridge",
+            "bridge",
             "restore",
             "restore-same-names",
             "return",
@@ -38,7 +38,10 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             "home",
             "refill",
             "upgrade",
-            "converge", "evacuate", "recover-tenants", "rebalance");
+            "converge",
+            "evacuate",
+            "recover-tenants",
+            "rebalance");
 
     /** The scenario on servers of this version; fails where it is refused. */
     public static PlannedScenario of(String word, String version) {
@@ -131,7 +134,8 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
     }
 
     private static PlannedScenario withTenants(String word, io.stretchc.cluster.status.World seen, Scenario scenario) {
-        return new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, Tenants.plan(seen, scenario));
+        return new PlannedScenario(
+                word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, Tenants.plan(seen, scenario));
     }
 
     private static PlanResult bridge(String version) {

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.plan;
 
-import java.util.stream.Stream;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Fixtures for clusters with removed servers and stale peers. */
 public final class StalePeerFixtures {
@@ -59,7 +59,7 @@ public final class StalePeerFixtures {
         return LostSite.planned(LostSite.result(traces(version), LostSite.RICH, new Scenario.Purge(), null));
     }
 
-/** An arbiter that joined while {@code foo} lacked a peer has one of its replicas, and comes last among them. */
+    /** An arbiter that joined while {@code foo} lacked a peer has one of its replicas, and comes last among them. */
     public static World arbiterWithReplica(String version) {
         World world = World.healthy().joined("us_4");
         Stream.concat(ALL.stream(), Stream.of("us_4")).forEach(server -> world.server(server).version = version);

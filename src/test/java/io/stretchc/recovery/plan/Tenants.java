@@ -1,14 +1,14 @@
 package io.stretchc.recovery.plan;
 
-import java.util.TreeSet;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.SiteName;
-import java.util.Set;
-import io.stretchc.recovery.simulate.PlanVerifier;
-import java.util.List;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.util.Arrays;
 import io.stretchc.cluster.status.World;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.simulate.PlanVerifier;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Fixtures for a cluster with streams of the account {@code SHOP}, for which there are no credentials. */
 public final class Tenants {
@@ -20,7 +20,10 @@ public final class Tenants {
     /** Returns a healthy cluster with the declared stream {@code foo}. */
     public static World healthy(String version) {
         World world = World.healthy();
-        LostSite.RICH.backbone().servers().forEach(server -> world.server(server.name().text()).version = version);
+        LostSite.RICH
+                .backbone()
+                .servers()
+                .forEach(server -> world.server(server.name().text()).version = version);
         return world;
     }
 
@@ -51,7 +54,8 @@ public final class Tenants {
     }
 
     public static PlanInput input(ClusterSnapshot snapshot) {
-        return new PlanInput(LostSite.RICH, LostSite.SOURCE, snapshot, "sha256:s", null).withoutCredentialsFor(new TreeSet<>(Set.of(SHOP)));
+        return new PlanInput(LostSite.RICH, LostSite.SOURCE, snapshot, "sha256:s", null)
+                .withoutCredentialsFor(new TreeSet<>(Set.of(SHOP)));
     }
 
     /** Plans a scenario and simulates the plan. */

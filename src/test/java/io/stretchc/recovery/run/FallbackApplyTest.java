@@ -1,16 +1,16 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.simulate.World;
-import io.stretchc.recovery.plan.PlannedScenario;
-import io.stretchc.recovery.plan.LostSite;
-import io.stretchc.recovery.plan.StalePeerFixtures;
 import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,8 @@ class FallbackApplyTest {
     void aStreamLeaderStepsDownBeforeItsReplicaIsRemoved(String version) throws Exception {
         var seen = StalePeerFixtures.arbiterWithReplica(version);
         Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, new Scenario.Purge(), null));
-        var run = new SimulatedRun(new PlannedScenario("purge", World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan));
+        var run = new SimulatedRun(
+                new PlannedScenario("purge", World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan));
         run.cluster().elects(new StreamId("APP", "foo"));
         assertThat(run.cluster().leader(new StreamId("APP", "foo"))).isEqualTo(new ServerName("us_4"));
 

@@ -33,15 +33,22 @@ class PlannedEndTest {
     void aLostStreamMayComeBackWithFewerReplicasIfThePlanNamesIt() {
         World before = Tenants.healthy("2.15.4");
         Tenants.add(before, "gone", "us_1", "us_2");
-        PlanInput input = Tenants.input(Tenants.healthy("2.15.4").killed("us_1", "us_2", "us_3").leaderless().snapshot());
+        PlanInput input = Tenants.input(Tenants.healthy("2.15.4")
+                .killed("us_1", "us_2", "us_3")
+                .leaderless()
+                .snapshot());
         var failover = new Scenario.Recover(Tenants.US);
         Plan silent = LostSite.planned(Tenants.result(input, failover));
         Plan naming = LostSite.planned(Tenants.result(input.withEarlierSnapshot(before.snapshot()), failover));
         World after = World.healthy().with("foo", new World.Stream("emea_1", "emea_2", "emea_3"));
         Tenants.add(after, "gone", "emea_1").replicas = 2;
-        ClusterSnapshot snapshot = after.killed("us_1", "us_2", "us_3").withMetaMembers(3, "emea_1", "emea_2", "emea_3").snapshot();
+        ClusterSnapshot snapshot = after.killed("us_1", "us_2", "us_3")
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
+                .snapshot();
 
-        assertThat(new PlannedEnd(World.TOPOLOGY, silent).broken(snapshot, null, null)).anyMatch(b -> b.startsWith("IV202"));
-        assertThat(new PlannedEnd(World.TOPOLOGY, naming).broken(snapshot, null, null)).isEmpty();
+        assertThat(new PlannedEnd(World.TOPOLOGY, silent).broken(snapshot, null, null))
+                .anyMatch(b -> b.startsWith("IV202"));
+        assertThat(new PlannedEnd(World.TOPOLOGY, naming).broken(snapshot, null, null))
+                .isEmpty();
     }
 }

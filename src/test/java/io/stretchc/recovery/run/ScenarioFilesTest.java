@@ -47,7 +47,9 @@ class ScenarioFilesTest {
                 Arguments.of("refill", "2.12.15", "refill"),
                 Arguments.of("upgrade", "2.12.15", "upgrade"),
                 Arguments.of("converge", "2.12.15", "converge"),
-                Arguments.of("evacuate", "2.12.15", "evacuate"), Arguments.of("recover-tenants", "2.10.27", "recover-tenants"), Arguments.of("rebalance", "2.12.15", "rebalance"));
+                Arguments.of("evacuate", "2.12.15", "evacuate"),
+                Arguments.of("recover-tenants", "2.10.27", "recover-tenants"),
+                Arguments.of("rebalance", "2.12.15", "rebalance"));
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.MoveReplica;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,6 +29,7 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -865,9 +865,12 @@ public final class SimulatedCluster implements Cluster, Clock {
             }
             Matcher move = MOVE_SUBJECT.matcher(subject);
             if (move.matches()) {
-                List<String> tags = StreamSupport.stream(json.path("tags").spliterator(), false).map(JsonNode::asText).toList();
+                List<String> tags = StreamSupport.stream(json.path("tags").spliterator(), false)
+                        .map(JsonNode::asText)
+                        .toList();
                 var source = new ServerName(json.path("server").asText());
-                return reply(applyEffects(new MoveReplica(new StreamId(move.group(1), name), List.of(source), 0, tags)));
+                return reply(
+                        applyEffects(new MoveReplica(new StreamId(move.group(1), name), List.of(source), 0, tags)));
             }
             StreamGroup existing = world.streams().get(stream);
             if (subject.startsWith("$JS.API.STREAM.UPDATE.") && json.has(EDITED_SETTING)) {

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.simulate;
 
-import static org.awaitility.Awaitility.await;
 import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -540,7 +540,8 @@ class SafetyRulesTest {
                 lost("2.10.27"),
                 SafetyRule.END,
                 end,
-                causedBy(ViolationCause.STREAM_NOT_WRITABLE, "foo"), withoutFoo.toArray(Action[]::new));
+                causedBy(ViolationCause.STREAM_NOT_WRITABLE, "foo"),
+                withoutFoo.toArray(Action[]::new));
         assertViolates(
                 lost("2.10.27"),
                 SafetyRule.END,

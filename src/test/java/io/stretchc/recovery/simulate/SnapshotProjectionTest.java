@@ -73,7 +73,6 @@ class SnapshotProjectionTest {
                 .containsAll(Stream.of(ServerCondition.class, MetaCondition.class, StreamCondition.class)
                         .flatMap(c -> Arrays.stream(c.getPermittedSubclasses()))
                         .filter(kind -> kind != StreamCondition.ConsumerLeadersAmong.class) // a world has no consumers
-
                         .toList());
     }
 
@@ -168,7 +167,7 @@ class SnapshotProjectionTest {
                 all.add(new StreamCondition.StreamWithoutPeer(id, name.peerId()));
                 all.add(new StreamCondition.StreamLeaderAmong(id, List.of(name)));
                 all.add(new StreamCondition.ReplicasLeaving(id, List.of(name), 0));
-                
+
                 all.add(new StreamCondition.NewPeersFilled(id, 5));
             }
         }

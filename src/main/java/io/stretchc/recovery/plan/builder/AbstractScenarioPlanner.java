@@ -1,7 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.OwnerTask;
-import io.stretchc.recovery.plan.context.AccountLimits;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
@@ -10,12 +8,14 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -130,7 +130,9 @@ public abstract class AbstractScenarioPlanner {
 
     /** Adds restarts, during which streams with two replicas have a third, because they need both to accept writes. */
     protected final void withThirdReplicas(Runnable addRestarts) {
-        List<StreamAssessment> twoReplicaStreams = context.streams(stream -> stream.replicas() == 2 && limits.tryReserveScaling(stream, 3)).toList();
+        List<StreamAssessment> twoReplicaStreams = context.streams(
+                        stream -> stream.replicas() == 2 && limits.tryReserveScaling(stream, 3))
+                .toList();
         Set<StreamAssessment> scaled = Set.copyOf(twoReplicaStreams);
         List<String> interrupted = context.streamPaths(stream -> stream.replicas() == 2 && !scaled.contains(stream));
         if (!interrupted.isEmpty()) {
@@ -237,8 +239,12 @@ public abstract class AbstractScenarioPlanner {
         }
         if (context.hasCredentialsFor(stream.id())) {
             moveLeaderIfPossible(stream.id(), preferred, possiblePeers, projected.replicas(stream));
-        } else if (!preferred.isEmpty() && preferred.size() < possiblePeers.size() && context.declarationOf(stream).isPresent()) {
-            findings.leaveToOwner(stream.id(), OwnerTask.State.MISPLACED,
+        } else if (!preferred.isEmpty()
+                && preferred.size() < possiblePeers.size()
+                && context.declarationOf(stream).isPresent()) {
+            findings.leaveToOwner(
+                    stream.id(),
+                    OwnerTask.State.MISPLACED,
                     "Moving a leader needs the account's credentials. Repeat the command until the leader is in its preferred site.",
                     List.of(new OwnerCommands(context, stream).stepDown()));
         }
@@ -266,7 +272,9 @@ public abstract class AbstractScenarioPlanner {
         boolean onlyEditsStreams = onlyEditsStreams();
         if (allLeaders) {
             awaitStreams(
-                    context.streams(stream -> !projected.isInvolved(stream) && stream.hasStuckConsumer(context) && context.hasCredentialsFor(stream.id())),
+                    context.streams(stream -> !projected.isInvolved(stream)
+                            && stream.hasStuckConsumer(context)
+                            && context.hasCredentialsFor(stream.id())),
                     "A consumer of this stream is under-replicated, or has a quorum but no leader.");
             new PlanAccounts(context, findings).leaveMisplacedStreams(placements);
         }

@@ -42,7 +42,10 @@ final class CommonWarnings {
     }
 
     private void warnAboutMissingCredentials() {
-        List<String> accounts = context.input().accountsWithoutCredentials().stream().map(context.snapshot()::accountName).sorted().toList();
+        List<String> accounts = context.input().accountsWithoutCredentials().stream()
+                .map(context.snapshot()::accountName)
+                .sorted()
+                .toList();
         if (accounts.isEmpty()) {
             return;
         }
@@ -96,7 +99,10 @@ final class CommonWarnings {
     private void warnAboutObservationGaps(List<ServerName> expectedToBeDown) {
         List<Gap> gaps = context.snapshot().gaps().stream()
                 .filter(gap -> context.hasMetaLeader() || gap.kind() != Gap.Kind.ACCOUNT)
-                .filter(gap -> gap.account().filter(context.input().accountsWithoutCredentials()::contains).isEmpty())
+                .filter(gap -> gap.account()
+                        .filter(account ->
+                                context.input().accountsWithoutCredentials().contains(account))
+                        .isEmpty())
                 .filter(gap -> expectedToBeDown.stream().noneMatch(gap::isAboutServer))
                 .toList();
         if (gaps.isEmpty()) {
@@ -104,12 +110,8 @@ final class CommonWarnings {
         }
         List<String> lines = DisplayedGaps.describe(context.snapshot(), gaps);
         String others = lines.size() == 1 ? "" : "; and " + (lines.size() - 1) + " more";
-        findings.warn(
-                WarningKind.OBSERVATION_GAPS,
-                """
+        findings.warn(WarningKind.OBSERVATION_GAPS, """
                 Part of the cluster could not be inspected, and is not covered by this plan (%s%s). Fix this,
-                then create a new plan.""",
-                lines.get(0),
-                others);
+                then create a new plan.""", lines.get(0), others);
     }
 }

@@ -140,8 +140,11 @@ final class ConsumerLosses {
     }
 
     private Optional<ConsumerLoss> findConsumersAtRiskInMove(StreamState stream) {
-        List<ConsumerState> durable = stream.consumers().stream().filter(ConsumerState::durable).toList();
-        if (durable.isEmpty() || !streamsMovedUnscaled.contains(StreamId.of(stream)) || !context.isMoveUnreliable(stream.config().replicas())) {
+        List<ConsumerState> durable =
+                stream.consumers().stream().filter(ConsumerState::durable).toList();
+        if (durable.isEmpty()
+                || !streamsMovedUnscaled.contains(StreamId.of(stream))
+                || !context.isMoveUnreliable(stream.config().replicas())) {
             return Optional.empty();
         }
         String reason = Messages.format("""

@@ -45,29 +45,39 @@ final class EarlierSnapshotLosses {
     List<LossEntry> findStreams() {
         return earlierStreams.stream()
                 .filter(this::isLostAndUnlisted)
-                .map(stream -> LossEntry.withoutSurvivor(StreamId.of(stream), stream.members().size(), Messages.format("""
+                .map(stream -> LossEntry.withoutSurvivor(
+                        StreamId.of(stream),
+                        stream.members().size(),
+                        Messages.format("""
                         All messages are lost unless there is a backup: no replica survives. The earlier snapshot
-                        shows %s [message|messages]. The stream may come back EMPTY and accept writes.""",
-                        stream.maxOverReplicas(StreamState.Replica::messages))))
+                        shows %s [message|messages]. The stream may come back EMPTY and accept writes.""", stream.maxOverReplicas(StreamState.Replica::messages))))
                 .toList();
     }
 
     /** Returns an entry for the lost consumers of each stream, except those that the plan already reports. */
     List<ConsumerLoss> findConsumers(List<ConsumerLoss> reported) {
         var known = new HashMap<StreamId, Set<String>>();
-        reported.forEach(loss -> known.computeIfAbsent(new StreamId(loss.account(), loss.stream()), id -> new HashSet<>()).addAll(loss.consumers()));
+        reported.forEach(
+                loss -> known.computeIfAbsent(new StreamId(loss.account(), loss.stream()), id -> new HashSet<>())
+                        .addAll(loss.consumers()));
         var losses = new ArrayList<ConsumerLoss>();
         for (StreamState stream : earlierStreams) {
             Set<String> seen = new HashSet<>(known.getOrDefault(StreamId.of(stream), Set.of()));
             Optional<StreamState> current = StreamId.of(stream).in(context.snapshot());
             current.ifPresent(state -> state.consumers().forEach(consumer -> seen.add(consumer.name())));
             List<String> lost = stream.consumers().stream()
-                    .filter(consumer -> consumer.durable() && !seen.contains(consumer.name()) && areAllLost(consumer.members()))
+                    .filter(consumer ->
+                            consumer.durable() && !seen.contains(consumer.name()) && areAllLost(consumer.members()))
                     .map(ConsumerState::name)
                     .toList();
             if (!lost.isEmpty() && (current.isPresent() || isLostAndUnlisted(stream))) {
-                losses.add(new ConsumerLoss(stream.account(), stream.name(), lost, ConsumerLoss.Outcome.LOST,
-                        "No replica survives, so the consumer is reset to its deliver policy. The earlier snapshot has its position at that time."));
+                losses.add(
+                        new ConsumerLoss(
+                                stream.account(),
+                                stream.name(),
+                                lost,
+                                ConsumerLoss.Outcome.LOST,
+                                "No replica survives, so the consumer is reset to its deliver policy. The earlier snapshot has its position at that time."));
             }
         }
         return losses;

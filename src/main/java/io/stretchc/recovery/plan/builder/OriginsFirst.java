@@ -74,7 +74,9 @@ final class OriginsFirst {
             }
         }
         for (StreamAssessment stream : context.streams()) {
-            if (withNewLeader.contains(stream.id()) && builder.projected().replicas(stream) > 1 && context.hasCredentialsFor(stream.id())) {
+            if (withNewLeader.contains(stream.id())
+                    && builder.projected().replicas(stream) > 1
+                    && context.hasCredentialsFor(stream.id())) {
                 CopyingStreams.originsOf(stream.state()).forEach(origin -> index(origin, stream.id()));
             }
         }

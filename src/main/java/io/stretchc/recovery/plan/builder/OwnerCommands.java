@@ -1,13 +1,13 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.compiler.compile.OriginalPlacement;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.List;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import java.util.List;
 
 /** Formats the commands with which the owner of an account changes one of its streams after a plan. */
 public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
@@ -24,13 +24,18 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
         List<String> commands = stalePeers.stream()
                 .map(peer -> CliCommands.forOwner("cluster peer-remove -f", List.of(), stream.name(), peer.text()))
                 .toList();
-        findings.leaveToOwner(stream.id(), stream.hasQuorum() ? OwnerTask.State.UNDER_REPLICATED : OwnerTask.State.UNAVAILABLE,
-                "Removed servers are still among its peers. Replacing them needs the account's credentials; wait for each new replica.", commands);
+        findings.leaveToOwner(
+                stream.id(),
+                stream.hasQuorum() ? OwnerTask.State.UNDER_REPLICATED : OwnerTask.State.UNAVAILABLE,
+                "Removed servers are still among its peers. Replacing them needs the account's credentials; wait for each new replica.",
+                commands);
     }
 
     /** Leaves it to the owner to add the peers that the stream lacks, which nats-server does only from 2.15 on. */
     public void leaveMissingPeers(PlanFindings findings) {
-        findings.leaveToOwner(stream.id(), OwnerTask.State.UNDER_REPLICATED,
+        findings.leaveToOwner(
+                stream.id(),
+                OwnerTask.State.UNDER_REPLICATED,
                 "It has fewer peers than replicas. Scaling it down and up adds them, and needs the account's credentials.",
                 List.of(scale(stream.peers().size()), scale(stream.replicas())));
     }

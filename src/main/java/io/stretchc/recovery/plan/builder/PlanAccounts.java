@@ -1,20 +1,20 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.Scenario;
-import java.util.TreeSet;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.recovery.plan.context.StreamAssessment;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.Step;
-import java.util.SortedSet;
-import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.PlanAccount;
-import io.stretchc.recovery.plan.context.PlacementSearch;
-import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.LossEntry;
-import java.util.List;
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.PlanAccount;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Collects what a plan records of accounts: their names, missing credentials, and the tasks for their owners. */
 record PlanAccounts(PlanningContext context, PlanFindings findings) {
@@ -40,16 +40,22 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
             commands.add(owner.scale(replicas));
         }
         if (!commands.isEmpty()) {
-            findings.leaveToOwner(stream.id(), OwnerTask.State.MISPLACED,
-                    "Changing the placement or the number of replicas needs the account's credentials. Wait for each move to end.", commands);
+            findings.leaveToOwner(
+                    stream.id(),
+                    OwnerTask.State.MISPLACED,
+                    "Changing the placement or the number of replicas needs the account's credentials. Wait for each move to end.",
+                    commands);
         }
     }
 
     /** Leaves the streams of expired accounts to their owners, and reports those that a failure has degraded. */
     void leaveStreamsOfInactiveAccounts(Scenario scenario) {
         for (StreamAssessment stream : context.streamsOfInactiveAccounts()) {
-            findings.leaveToOwner(stream.id(), OwnerTask.State.UNAVAILABLE,
-                    "The account has expired, so servers cannot start new replicas. To include its streams, renew it and create a new plan.", List.of());
+            findings.leaveToOwner(
+                    stream.id(),
+                    OwnerTask.State.UNAVAILABLE,
+                    "The account has expired, so servers cannot start new replicas. To include its streams, renew it and create a new plan.",
+                    List.of());
             if (scenario.recovers() && stream.isDegraded()) {
                 findings.addLoss(LossReport.forPermanentLoss(stream));
             }
@@ -61,7 +67,9 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
         SortedSet<String> withoutCredentials = context.input().accountsWithoutCredentials();
         var ids = new TreeSet<>(withoutCredentials);
         ids.addAll(findings.accountsWithTasks());
-        Stream.concat(steps.stream().flatMap(step -> Stream.ofNullable(step.action().stream())), losses.stream().map(LossEntry::id))
+        Stream.concat(
+                        steps.stream().flatMap(step -> Stream.ofNullable(step.action().stream())),
+                        losses.stream().map(LossEntry::id))
                 .map(StreamId::account)
                 .distinct()
                 .filter(id -> !nameOf(id).isEmpty())
@@ -73,7 +81,9 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
 
     /** Only the earlier snapshot knows an account that has lost all its streams. */
     private String nameOf(String id) {
-        return Stream.concat(Stream.of(context.snapshot()), Stream.ofNullable(context.input().earlierSnapshot()))
+        return Stream.concat(
+                        Stream.of(context.snapshot()),
+                        Stream.ofNullable(context.input().earlierSnapshot()))
                 .map(snapshot -> snapshot.accountName(id))
                 .filter(name -> !name.equals(id))
                 .findFirst()

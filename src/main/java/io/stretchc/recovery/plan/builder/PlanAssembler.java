@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.ConsumerLoss;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
@@ -11,6 +10,7 @@ import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
@@ -113,7 +113,10 @@ final class PlanAssembler {
         var lastWaitByOrigin = new HashMap<StreamId, Step>();
         for (Step step : sequence.steps()) {
             StreamId stream = step.action().stream();
-            if (stream != null && step.action().is(WAITS) && projected.isMovedOrScaled(stream) && context.hasCredentialsFor(stream)) {
+            if (stream != null
+                    && step.action().is(WAITS)
+                    && projected.isMovedOrScaled(stream)
+                    && context.hasCredentialsFor(stream)) {
                 lastWaitByOrigin.put(stream, step);
             }
         }
@@ -200,7 +203,9 @@ final class PlanAssembler {
         var losses = new ArrayList<>(findings.losses());
         losses.addAll(findUnreportedLosses());
         Set<StreamId> reported = losses.stream().map(LossEntry::id).collect(Collectors.toSet());
-        earlierLosses.findStreams().stream().filter(loss -> !reported.contains(loss.id())).forEach(losses::add);
+        earlierLosses.findStreams().stream()
+                .filter(loss -> !reported.contains(loss.id()))
+                .forEach(losses::add);
         boolean isTemporaryFailover = scenario.lost() != null && !scenario.givesUp();
         if (!isTemporaryFailover) {
             losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
@@ -241,7 +246,9 @@ final class PlanAssembler {
         // After scaling, no particular peer is certain to stay.
         List<ServerName> staying = projected.isScaled(stream)
                 ? List.of()
-                : Lists.without(Lists.without(peers, finalPlacements.peersOutside(peers, tags)), projected.removedPeers(stream));
+                : Lists.without(
+                        Lists.without(peers, finalPlacements.peersOutside(peers, tags)),
+                        projected.removedPeers(stream));
         int sitesBefore = spread.countSites(peers);
         int sitesAfter = spread.countSitesInWorstCase(
                 staying, finalPlacements.candidates(tags, staying), replicas - staying.size());
@@ -349,7 +356,9 @@ final class PlanAssembler {
         long bytes = projected.placementChanges().stream()
                 .mapToLong(move -> move.stream().replicas() * move.stream().bytes())
                 .sum();
-        bytes += context.streams().stream().mapToLong(stream -> projected.movedReplicas(stream.id()) * stream.bytes()).sum();
+        bytes += context.streams().stream()
+                .mapToLong(stream -> projected.movedReplicas(stream.id()) * stream.bytes())
+                .sum();
         long gigabytes = bytes / BYTES_PER_GIGABYTE;
         if (gigabytes <= 0) {
             return Optional.empty();

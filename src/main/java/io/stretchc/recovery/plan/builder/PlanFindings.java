@@ -1,22 +1,22 @@
 package io.stretchc.recovery.plan.builder;
 
-import java.util.TreeMap;
-import io.stretchc.recovery.steps.StreamId;
-import java.util.Set;
-import io.stretchc.recovery.plan.OwnerTask;
-import java.util.Map;
-import java.util.Comparator;
-import java.util.Collections;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what a planner tells the operator besides the steps: refusals, warnings, the loss report and tasks for account owners. */
@@ -61,7 +61,9 @@ public final class PlanFindings {
 
     /** Leaves a stream to the owner of its account. The reason is the same for all streams with the same cause. */
     public void leaveToOwner(StreamId stream, OwnerTask.State state, String reason, List<String> commands) {
-        tasksByAccount.computeIfAbsent(stream.account(), account -> new ArrayList<>()).add(new OwnerTask(stream.name(), state, reason, commands));
+        tasksByAccount
+                .computeIfAbsent(stream.account(), account -> new ArrayList<>())
+                .add(new OwnerTask(stream.name(), state, reason, commands));
     }
 
     /** Returns the tasks for the owner of an account, the worst first. */

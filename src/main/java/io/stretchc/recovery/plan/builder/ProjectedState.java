@@ -1,9 +1,9 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,13 +61,18 @@ public final class ProjectedState {
 
     /** Returns whether the stream is moved, is scaled, or loses or moves a replica. */
     public boolean hasPeerChanges(StreamAssessment stream) {
-        return isMovedOrScaled(stream.id()) || !changesOf(stream.id()).removedPeers.isEmpty() || movedReplicas(stream.id()) > 0;
+        return isMovedOrScaled(stream.id())
+                || !changesOf(stream.id()).removedPeers.isEmpty()
+                || movedReplicas(stream.id()) > 0;
     }
 
     /** Returns whether the stream still has the peers of the snapshot. Removing its placement changes none. */
     public boolean keepsPeers(StreamAssessment stream) {
         StreamChanges changes = changesOf(stream.id());
-        return changes.effectiveTags == null && changes.replicas == null && changes.removedPeers.isEmpty() && changes.movedReplicas == 0;
+        return changes.effectiveTags == null
+                && changes.replicas == null
+                && changes.removedPeers.isEmpty()
+                && changes.movedReplicas == 0;
     }
 
     /** Returns the peers that steps have taken the stream off by name. */

@@ -1,29 +1,30 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.WarningKind;
-import java.util.TreeSet;
-import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.recovery.plan.context.SiteSpread;
-import java.util.Set;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.context.PlacementSearch;
-import java.util.Optional;
-import io.stretchc.recovery.steps.MoveReplica;
-import io.stretchc.recovery.plan.context.MoveCapacity;
-import java.util.Map;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.Lists;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Comparator;
+import io.stretchc.recovery.plan.context.MoveCapacity;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.SiteSpread;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.MoveReplica;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Adds the moves that make replicated streams span sites. nats-server does not know sites, so a move names tags that
  * only the servers of one site have. It needs only the system account, and leaves the stream's placement as it is.
  */
 public final class SiteSpreader {
-    private static final String REASON = "All replicas of the stream are in one site, and would be lost with it. Its placement also matches servers of another.";
+    private static final String REASON =
+            "All replicas of the stream are in one site, and would be lost with it. Its placement also matches servers of another.";
 
     private final PlacementSearch placements;
     private final StreamMoves moves;
@@ -39,7 +40,8 @@ public final class SiteSpreader {
     /** The hosts of one site that can take a replica, and the tags that select them. */
     private record Destination(List<ServerName> hosts, List<String> tags) {}
 
-    public SiteSpreader(PlanningContext context, PlacementSearch placements, StreamMoves moves, ProjectedState projected) {
+    public SiteSpreader(
+            PlanningContext context, PlacementSearch placements, StreamMoves moves, ProjectedState projected) {
         this.placements = placements;
         this.moves = moves;
         this.projected = projected;
@@ -61,8 +63,15 @@ public final class SiteSpreader {
         for (ServerName standby : standbys) {
             String site = spread.siteOf(standby);
             int needed = arrivals.merge(site, 1, Integer::sum);
-            Optional<Destination> destination = findDestination(stream, site, staying).filter(found -> found.hosts().size() >= needed);
-            moves.moveReplica(stream, new MoveReplica(stream.id(), List.of(standby), 0, destination.map(Destination::tags).orElse(List.of())),
+            Optional<Destination> destination = findDestination(stream, site, staying)
+                    .filter(found -> found.hosts().size() >= needed);
+            moves.moveReplica(
+                    stream,
+                    new MoveReplica(
+                            stream.id(),
+                            List.of(standby),
+                            0,
+                            destination.map(Destination::tags).orElse(List.of())),
                     "The replica is on a standby server that is being removed.");
             sites.add(site);
             areSitesKnown &= destination.isPresent();
@@ -92,7 +101,8 @@ public final class SiteSpreader {
                 ? stream.peers()
                 : placements.possibleNewPeers(projected.effectiveTags(stream), List.of());
         spread.groupBySite(possiblePeers).forEach((site, servers) -> {
-            if (servers.size() >= replicas && knownSites.map(sites -> sites.contains(site)).orElse(true)) {
+            if (servers.size() >= replicas
+                    && knownSites.map(sites -> sites.contains(site)).orElse(true)) {
                 moveOneOutOf(site, servers, stream);
             }
         });
@@ -100,7 +110,8 @@ public final class SiteSpreader {
 
     private void moveOneOutOf(String site, List<ServerName> servers, StreamAssessment stream) {
         List<String> tags = projected.configuredTags(stream);
-        List<String> otherSites = Lists.without(spread.groupBySite(placements.possibleNewPeers(tags, servers)).keySet(), List.of(site));
+        List<String> otherSites = Lists.without(
+                spread.groupBySite(placements.possibleNewPeers(tags, servers)).keySet(), List.of(site));
         if (otherSites.isEmpty()) {
             return; // The placement asks for one site.
         }
@@ -114,11 +125,19 @@ public final class SiteSpreader {
             return;
         }
         List<ServerName> sources = servers.stream()
-                .sorted(Comparator.comparing((ServerName server) -> departures.getOrDefault(server, 0)).thenComparing(Comparator.naturalOrder()))
+                .sorted(Comparator.comparing((ServerName server) -> departures.getOrDefault(server, 0))
+                        .thenComparing(Comparator.naturalOrder()))
                 .toList();
         departures.merge(sources.get(0), 1, Integer::sum);
         capacity.reserveOnEmptiest(stream, destination.get().hosts());
-        moves.moveReplica(stream, new MoveReplica(stream.id(), sources, projected.replicas(stream) - 1, destination.get().tags()), REASON);
+        moves.moveReplica(
+                stream,
+                new MoveReplica(
+                        stream.id(),
+                        sources,
+                        projected.replicas(stream) - 1,
+                        destination.get().tags()),
+                REASON);
         projected.recordSitesKept(stream);
     }
 
@@ -129,18 +148,25 @@ public final class SiteSpreader {
         if (inSite.isEmpty()) {
             return Optional.empty();
         }
-        List<ServerName> elsewhere = Lists.without(placements.possibleNewPeers(tags, List.of()), spread.groupBySite(placements.hosts()).getOrDefault(site, List.of()));
-        List<ServerName> distinct = placements.candidates(tags, stayingPeers).stream().filter(inSite::contains).toList();
+        List<ServerName> elsewhere = Lists.without(
+                placements.possibleNewPeers(tags, List.of()),
+                spread.groupBySite(placements.hosts()).getOrDefault(site, List.of()));
+        List<ServerName> distinct = placements.candidates(tags, stayingPeers).stream()
+                .filter(inSite::contains)
+                .toList();
         return placements.findSelectingTags(inSite, elsewhere).map(selecting -> new Destination(distinct, selecting));
     }
 
     /** Warns of the streams that could not be spread. */
     public void addWarning(PlanFindings findings) {
         if (!confinedStreams.isEmpty()) {
-            findings.warn(WarningKind.STREAM_STAYS_IN_ONE_SITE, """
+            findings.warn(
+                    WarningKind.STREAM_STAYS_IN_ONE_SITE,
+                    """
                     %s may stay in one site, and would be lost with it. The other site has too little storage, or no
                     tag that tells its servers apart. Free up storage or give each site a `dc`, then run `stretchc plan
-                    --rebalance TOPOLOGY`.""", confinedStreams.stream().distinct().toList());
+                    --rebalance TOPOLOGY`.""",
+                    confinedStreams.stream().distinct().toList());
         }
     }
 }

@@ -1,21 +1,23 @@
 package io.stretchc.recovery.plan.builder;
 
-import java.util.stream.Stream;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.OwnerTask;
-import java.util.Optional;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the mirrors and sourcing streams whose origin has lost its messages. No plan can make them follow it again. */
 public record StalledCopies(PlanningContext context) {
     public void leaveToOwners(PlanFindings findings) {
-        context.streams(this::hasLostOrigin).forEach(stream -> findings.leaveToOwner(stream.id(), OwnerTask.State.STALLED,
-                "Its origin has lost all replicas, so it may have the only copy of those messages. It skips what a new origin stores up to the old sequence. Back it up, then create it again.",
-                List.of()));
+        context.streams(this::hasLostOrigin)
+                .forEach(stream -> findings.leaveToOwner(
+                        stream.id(),
+                        OwnerTask.State.STALLED,
+                        "Its origin has lost all replicas, so it may have the only copy of those messages. It skips what a new origin stores up to the old sequence. Back it up, then create it again.",
+                        List.of()));
     }
 
     private boolean hasLostOrigin(StreamAssessment stream) {
@@ -38,6 +40,7 @@ public record StalledCopies(PlanningContext context) {
     private static boolean isFarAhead(StreamAssessment mirror, StreamState origin) {
         long originSequence = origin.maxOverReplicas(StreamState.Replica::lastSequence);
         return origin.now().leader() != null
-                && mirror.lastSequence() - originSequence > Math.min(originSequence, StreamState.Origin.NORMAL_LAG_LIMIT);
+                && mirror.lastSequence() - originSequence
+                        > Math.min(originSequence, StreamState.Origin.NORMAL_LAG_LIMIT);
     }
 }

@@ -1,14 +1,14 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.context.AccountLimits;
-import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
@@ -255,7 +255,10 @@ public final class StreamMoves {
         if (!limits.tryReserveScaling(stream, temporaryReplicas)) {
             return false;
         }
-        scale(stream, temporaryReplicas, reason + " Replicas are added first, because this version can fail to move a single one.");
+        scale(
+                stream,
+                temporaryReplicas,
+                reason + " Replicas are added first, because this version can fail to move a single one.");
         steps.moveLeader(stream.id(), spareServers).addWithReason("Scaling down keeps the leader's replica.");
         scale(stream, 1, stream.peers(), "Only the leader's replica is kept.");
         return true;

@@ -1,8 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.steps.StreamCondition;
-import io.stretchc.recovery.steps.MoveReplica;
-import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.OriginalPlacement;
@@ -22,6 +19,8 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
+import io.stretchc.recovery.steps.MoveConsumerLeaders;
+import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ReplicationTimeout;
@@ -36,6 +35,7 @@ import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
+import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamCondition.ReplicaHasSequence;
 import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
 import io.stretchc.recovery.steps.StreamCondition.StreamFullyReplicated;
@@ -197,7 +197,9 @@ public final class StreamSteps {
                 .requires(new MetaLeaderElected(), hasAllReplicas)
                 .ensures(leaving(move))
                 .disruptive("move the replica back")
-                .manually(choice + "a response without \"error\"; do not repeat the command while the stream is moving", requests);
+                .manually(
+                        choice + "a response without \"error\"; do not repeat the command while the stream is moving",
+                        requests);
     }
 
     /** Waits until the move of a replica has ended. */
@@ -214,7 +216,8 @@ public final class StreamSteps {
                 .ensures(new StreamCondition.ConsumerLeadersAmong(stream, candidates))
                 .timeout(StepTimeouts.LEADER_TRANSFER_TIMEOUT)
                 .disruptive("move the leaders back")
-                .manually("for each consumer of stream " + Messages.quote(stream.path()) + " with a replica on " + NameLists.joinAlternatives(candidates)
+                .manually("for each consumer of stream " + Messages.quote(stream.path()) + " with a replica on "
+                        + NameLists.joinAlternatives(candidates)
                         + ", repeat `nats consumer cluster step-down` until it is led there");
     }
 
@@ -274,7 +277,9 @@ public final class StreamSteps {
      */
     public StepDraft awaitReplicas(StreamAssessment stream, int replicas, List<ServerName> formerPeers) {
         return await(stream, replicas, 0)
-                .ensures(new StreamCurrent(stream.id(), replicas, stream.lastSequence()), new StreamNotOnServers(stream.id(), formerPeers));
+                .ensures(
+                        new StreamCurrent(stream.id(), replicas, stream.lastSequence()),
+                        new StreamNotOnServers(stream.id(), formerPeers));
     }
 
     /**
@@ -284,7 +289,9 @@ public final class StreamSteps {
      */
     public StepDraft awaitNewPeers(StreamAssessment stream, int replicas, List<ServerName> formerPeers) {
         return await(stream, replicas, 0)
-                .ensures(new StreamCondition.NewPeersFilled(stream.id(), stream.lastSequence()), new StreamNotOnServers(stream.id(), formerPeers));
+                .ensures(
+                        new StreamCondition.NewPeersFilled(stream.id(), stream.lastSequence()),
+                        new StreamNotOnServers(stream.id(), formerPeers));
     }
 
     private StepDraft await(StreamAssessment stream, int deadPeersLeft) {
@@ -295,7 +302,9 @@ public final class StreamSteps {
         projected.recordInvolvement(stream);
         String expectation = describeReplicas(replicas, deadPeersLeft)
                 + (stream.lastSequence() == 0 ? "" : ", last sequence " + stream.lastSequence() + " or later");
-        return draft("await", new AwaitStream(stream.id(), replicas, deadPeersLeft, replicas < projected.replicas(stream)))
+        return draft(
+                        "await",
+                        new AwaitStream(stream.id(), replicas, deadPeersLeft, replicas < projected.replicas(stream)))
                 .timeout(ReplicationTimeout.forStreamSize(stream.bytes()))
                 .manually(expectation, infoCommand(stream.id()));
     }

@@ -133,17 +133,24 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     private void checkAccountLimits() {
         context.streams(stream -> finalReplicas(stream) != stream.replicas())
-                .forEach(stream -> limits.reserveScaling(stream.state(), finalReplicas(stream)).ifPresent(excess -> refuseForLimit(stream.id(), "scaled", excess)));
+                .forEach(stream -> limits.reserveScaling(stream.state(), finalReplicas(stream))
+                        .ifPresent(excess -> refuseForLimit(stream.id(), "scaled", excess)));
         context.missingStreams().stream()
                 .filter(spec -> change.changes(StreamId.of(spec)))
-                .forEach(spec -> limits.reserveStream(spec).ifPresent(excess -> refuseForLimit(StreamId.of(spec), "created", excess)));
+                .forEach(spec -> limits.reserveStream(spec)
+                        .ifPresent(excess -> refuseForLimit(StreamId.of(spec), "created", excess)));
     }
 
     private void refuseForLimit(StreamId stream, String participle, String excess) {
-        findings.refuse(Reason.ACCOUNT_LIMIT, """
+        findings.refuse(
+                Reason.ACCOUNT_LIMIT,
+                """
                 Stream `%s` cannot be %s. Account `%s` does not allow it: %s.
                 Raise the limits of the account, or change the stream in the topology.""",
-                stream.name(), participle, context.snapshot().accountName(stream.account()), excess);
+                stream.name(),
+                participle,
+                context.snapshot().accountName(stream.account()),
+                excess);
     }
 
     /**

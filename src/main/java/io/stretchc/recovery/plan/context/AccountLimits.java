@@ -1,17 +1,16 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.cluster.snapshot.ParsedStreamConfig;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.util.HashMap;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.util.ArrayList;
 import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.language.topology.StreamSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Checks changes of streams against the JetStream limits of their accounts, as the snapshot has them in operator mode.
@@ -31,7 +30,8 @@ public final class AccountLimits {
 
     /** Counts the scaling of a stream if the plan has the credentials of its account, and that account allows it. */
     public boolean tryReserveScaling(StreamAssessment stream, int replicas) {
-        return context.hasCredentialsFor(stream.id()) && reserveScaling(stream.state(), replicas).isEmpty();
+        return context.hasCredentialsFor(stream.id())
+                && reserveScaling(stream.state(), replicas).isEmpty();
     }
 
     /** Counts the scaling of a stream if its account allows it, and otherwise returns a clause that says why not. */
@@ -40,7 +40,8 @@ public final class AccountLimits {
         if (account == null) {
             return Optional.empty();
         }
-        List<StreamState> scaled = scaledStreams.computeIfAbsent(new Tier(account.id(), replicas), tier -> new ArrayList<>());
+        List<StreamState> scaled =
+                scaledStreams.computeIfAbsent(new Tier(account.id(), replicas), tier -> new ArrayList<>());
         Optional<String> excess = account.explainExcessOfScaling(Lists.concat(scaled, List.of(stream)), replicas);
         if (excess.isEmpty()) {
             scaled.add(stream);
@@ -55,7 +56,8 @@ public final class AccountLimits {
         String storage = stream.config().storage().toLowerCase(Locale.ROOT);
         return findActive(tier.account())
                 .flatMap(account -> account.explainExcessOfNewStreams(count, stream.replicas(), storage, 0)
-                        .or(() -> account.explainExcessOfNewStreams(1, stream.replicas(), storage, reservedBytes(stream))));
+                        .or(() -> account.explainExcessOfNewStreams(
+                                1, stream.replicas(), storage, reservedBytes(stream))));
     }
 
     private static long reservedBytes(StreamSpec stream) {

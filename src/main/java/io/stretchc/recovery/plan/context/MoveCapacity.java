@@ -1,12 +1,12 @@
 package io.stretchc.recovery.plan.context;
 
-import java.util.Comparator;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.StoreCapacity;
 import io.stretchc.compiler.resolve.StoreCapacity.Shortage;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,9 +64,11 @@ public final class MoveCapacity {
                 neededBytes));
     }
 
-/** Reserves storage for one more replica of a stream on the server with the most room. */
+    /** Reserves storage for one more replica of a stream on the server with the most room. */
     public void reserveOnEmptiest(StreamAssessment stream, List<ServerName> servers) {
-        servers.stream().max(Comparator.comparing(storage::freeBytes)).ifPresent(server -> storage.reserve(server, stream.requiredBytes()));
+        servers.stream()
+                .max(Comparator.comparing(storage::freeBytes))
+                .ifPresent(server -> storage.reserve(server, stream.requiredBytes()));
     }
 
     public boolean hasRoom(StreamAssessment stream, ServerName server) {

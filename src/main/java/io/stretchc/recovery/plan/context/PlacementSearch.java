@@ -113,7 +113,8 @@ public final class PlacementSearch {
     public List<ServerName> possibleNewPeers(List<String> tags, Collection<ServerName> stayingPeers) {
         String prefix = context.cluster().uniqueTag().prefix();
         return hostTags.keySet().stream()
-                .filter(host -> !Tag.findCandidates(List.of(host), stayingPeers, tags, prefix, this::tagsOf).isEmpty())
+                .filter(host -> !Tag.findCandidates(List.of(host), stayingPeers, tags, prefix, this::tagsOf)
+                        .isEmpty())
                 .toList();
     }
 
@@ -187,7 +188,8 @@ public final class PlacementSearch {
 
     private Optional<Integer> findRecordedReplicas(StreamAssessment stream) {
         return OriginalPlacement.originalReplicas(stream.state().config().json())
-                .filter(recorded -> recorded > stream.replicas() && canHold(findHomeTags(stream).orElse(stream.tags()), recorded));
+                .filter(recorded -> recorded > stream.replicas()
+                        && canHold(findHomeTags(stream).orElse(stream.tags()), recorded));
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.context;
 
-import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.REBALANCE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.BRIDGE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.CONVERGE_WITH_RESTARTS;
@@ -11,6 +10,7 @@ import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.HOME;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.NO_STREAM_MOVES;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.PURGE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.READMIT;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.REBALANCE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RECOVER;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RESTORE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RETURN;
@@ -190,7 +190,9 @@ public final class PlanPreconditions {
                         UPGRADE,
                         CONVERGE,
                         CONVERGE_WITH_RESTARTS,
-                        EVACUATE, REBALANCE), onlyFor(rejoin::checkReplacementsAreDeclared, RESTORE),
+                        EVACUATE,
+                        REBALANCE),
+                onlyFor(rejoin::checkReplacementsAreDeclared, RESTORE),
                 onlyFor(rejoin::checkFormerNamesAreDown, RESTORE),
                 exceptFor(rejoin::checkNoStandbysRun, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE, RESTORE, PURGE),
                 onlyFor(rejoin::checkSiteWasNotRemoved, RETURN),

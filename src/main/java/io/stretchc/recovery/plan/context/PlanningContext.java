@@ -1,7 +1,5 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -512,13 +510,18 @@ public final class PlanningContext {
 
     /** Returns the streams of accounts that have expired. No plan can change them, so {@link #streams()} omits them. */
     public List<StreamAssessment> streamsOfInactiveAccounts() {
-        return snapshot.streams().stream().filter(state -> !snapshot.isInActiveAccount(state)).map(state -> StreamAssessment.of(state, this)).toList();
+        return snapshot.streams().stream()
+                .filter(state -> !snapshot.isInActiveAccount(state))
+                .map(state -> StreamAssessment.of(state, this))
+                .toList();
     }
 
     /** Returns the observed streams of active accounts, ordered by account and name. */
     public List<StreamAssessment> streams() {
         if (streams == null) {
-            streams = snapshot.streams().stream().filter(snapshot::isInActiveAccount).map(state -> StreamAssessment.of(state, this))
+            streams = snapshot.streams().stream()
+                    .filter(snapshot::isInActiveAccount)
+                    .map(state -> StreamAssessment.of(state, this))
                     .toList();
         }
         return streams;

@@ -110,7 +110,8 @@ final class RejoinPreconditions {
                 || readmission().needsAdmission()
                 || !readmission().stoppedMembers().isEmpty();
         List<ServerName> deadMembers = isRestore ? findDeadMembersOfSite() : List.of();
-        List<String> withoutQuorum = context.streamPaths(stream -> stream.hasOnlyMinorityLeft() && context.hasCredentialsFor(stream.id()));
+        List<String> withoutQuorum =
+                context.streamPaths(stream -> stream.hasOnlyMinorityLeft() && context.hasCredentialsFor(stream.id()));
         if (!context.hasMetaLeader() || !startsServers || (deadMembers.isEmpty() && withoutQuorum.isEmpty())) {
             return List.of();
         }

@@ -1,15 +1,15 @@
 package io.stretchc.recovery.plan.context;
 
-import java.util.SortedMap;
-import java.util.List;
-import java.util.stream.Collectors;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Measures how the replicas of a stream are spread over sites. */
 public record SiteSpread(PlanningContext context) {

@@ -89,11 +89,15 @@ final class StreamPreconditions {
 
     /** A server that restarts while an account is expired no longer runs its streams. */
     List<Refusal> checkAccountsAreActive() {
-        return refuseForInactiveAccounts(context.streamsOfInactiveAccounts(), "Servers would not start them again after a restart");
+        return refuseForInactiveAccounts(
+                context.streamsOfInactiveAccounts(), "Servers would not start them again after a restart");
     }
 
     private List<Refusal> refuseForInactiveAccounts(List<StreamAssessment> streams, String impact) {
-        List<String> accounts = streams.stream().map(stream -> context.snapshot().accountName(stream.account())).distinct().toList();
+        List<String> accounts = streams.stream()
+                .map(stream -> context.snapshot().accountName(stream.account()))
+                .distinct()
+                .toList();
         if (accounts.isEmpty()) {
             return List.of();
         }
@@ -104,7 +108,10 @@ final class StreamPreconditions {
 
     /** No replica of an expired account can move, so it would be lost with a server that leaves. */
     List<Refusal> checkAccountsOnUndeclaredServersAreActive() {
-        List<StreamAssessment> stranded = context.streamsOfInactiveAccounts().stream().filter(stream -> stream.holders().stream().anyMatch(holder -> context.model(holder).isEmpty())).toList();
+        List<StreamAssessment> stranded = context.streamsOfInactiveAccounts().stream()
+                .filter(stream -> stream.holders().stream()
+                        .anyMatch(holder -> context.model(holder).isEmpty()))
+                .toList();
         return refuseForInactiveAccounts(stranded, "Their replicas cannot move off the servers that are being removed");
     }
 
@@ -122,7 +129,9 @@ final class StreamPreconditions {
     /** A stream with two replicas has no leader while one restarts, so a rolling restart gives it a third. */
     List<Refusal> checkTwoReplicaStreamsCanGrow() {
         PlacementSearch placements = PlacementSearch.amongSurvivors(context);
-        return context.streams(stream -> stream.replicas() == 2 && context.hasCredentialsFor(stream.id()) && !placements.canHold(stream.tags(), 3))
+        return context.streams(stream -> stream.replicas() == 2
+                        && context.hasCredentialsFor(stream.id())
+                        && !placements.canHold(stream.tags(), 3))
                 .map(stream -> Refusal.of(Reason.NO_THIRD_REPLICA, """
                 Stream `%s` would reject writes during the rolling restart. It has two replicas, and no server
                 is available for a temporary third.

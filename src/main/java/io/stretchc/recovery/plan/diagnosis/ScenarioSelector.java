@@ -236,7 +236,9 @@ public final class ScenarioSelector {
         return isChangePossible()
                 && !isChangeRefusedFor(Set.of(
                         Reason.TOO_FEW_SERVERS,
-                        Reason.INSUFFICIENT_STORAGE, Reason.ACCOUNT_LIMIT, Reason.ACCOUNT_INACTIVE,
+                        Reason.INSUFFICIENT_STORAGE,
+                        Reason.ACCOUNT_LIMIT,
+                        Reason.ACCOUNT_INACTIVE,
                         Reason.VERSIONS,
                         Reason.DECLARED_VERSION_OUTDATED));
     }
@@ -386,8 +388,7 @@ public final class ScenarioSelector {
 
     /** Applies the rules RECOVERY_UNFINISHED and SERVERS_REMOVED to servers that may have been removed. */
     private Optional<Recommendation> tryFailback(List<ServerName> servers) {
-        Optional<Recommendation> recovery =
-                canRestoreAQuorum() ? tryFinishingRecovery(servers) : Optional.empty();
+        Optional<Recommendation> recovery = canRestoreAQuorum() ? tryFinishingRecovery(servers) : Optional.empty();
         return recovery.or(() -> onlyIfPlanned(proposeRestoreOrReadmit(servers)));
     }
 

@@ -1,15 +1,11 @@
 package io.stretchc.recovery.plan.failback;
 
-import io.stretchc.recovery.plan.builder.StalledCopies;
-import io.stretchc.recovery.plan.builder.SiteSpreader;
-import io.stretchc.recovery.plan.OwnerTask;
-import io.stretchc.recovery.plan.builder.OwnerCommands;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -17,8 +13,12 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
+import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
+import io.stretchc.recovery.plan.builder.SiteSpreader;
+import io.stretchc.recovery.plan.builder.StalledCopies;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
@@ -168,7 +168,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         }
         // A failback scales a stream up if its home has the servers for that, but never down.
         int homeReplicas = placements.homeReplicas(stream);
-        boolean scalesUp = homeReplicas > stream.replicas() && candidates >= homeReplicas && isAllowedToScale(stream, homeReplicas);
+        boolean scalesUp = homeReplicas > stream.replicas()
+                && candidates >= homeReplicas
+                && isAllowedToScale(stream, homeReplicas);
         int replicas = scalesUp ? homeReplicas : stream.replicas();
         goals.put(stream, new Goal(homeTags, replicas, List.of(), "The stream returns to its preferred placement."));
 
@@ -181,7 +183,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
 
     private boolean isAllowedToScale(StreamAssessment stream, int replicas) {
         Optional<String> excess = limits.reserveScaling(stream.state(), replicas);
-        excess.ifPresent(clause -> findings.leaveToOwner(stream.id(), OwnerTask.State.MISPLACED,
+        excess.ifPresent(clause -> findings.leaveToOwner(
+                stream.id(),
+                OwnerTask.State.MISPLACED,
                 "The account does not allow its former number of replicas: " + clause + ". Raise its limits first.",
                 List.of(new OwnerCommands(context, stream).scale(replicas))));
         return excess.isEmpty();
@@ -190,12 +194,15 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     /** Returns whether the stream has a stale peer or lacks one. The system account can fix neither up to 2.14. */
     private boolean leaveToOwnerIfIncomplete(StreamAssessment stream) {
         var owner = new OwnerCommands(context, stream);
-        List<ServerName> stalePeers = Lists.without(context.filterUnreachable(stream.peers()), finalHosts()).stream().filter(peer -> !context.isMetaMember(peer)).toList();
+        List<ServerName> stalePeers = Lists.without(context.filterUnreachable(stream.peers()), finalHosts()).stream()
+                .filter(peer -> !context.isMetaMember(peer))
+                .toList();
         if (!stalePeers.isEmpty() || stream.hasUnnamedPeer()) {
             owner.leaveStalePeers(findings, stalePeers);
             return true;
         }
-        if (stream.peers().size() < stream.replicas() && !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())) {
+        if (stream.peers().size() < stream.replicas()
+                && !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())) {
             owner.leaveMissingPeers(findings);
             return true;
         }
@@ -287,7 +294,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     }
 
     private void restoreSpread(StreamAssessment stream, SiteSpreader spreader) {
-        boolean hasKnownPeers = steps.projected().keepsPeers(stream) && stream.peers().size() == stream.replicas();
+        boolean hasKnownPeers =
+                steps.projected().keepsPeers(stream) && stream.peers().size() == stream.replicas();
         List<ServerName> standbys = Lists.without(stream.peers(), finalHosts());
         if (!hasKnownPeers) {
             spreader.spread(stream, Optional.empty());

@@ -71,7 +71,9 @@ final class FallbackChoice {
     private FallbackDecision decide(StreamAssessment stream) {
         List<ServerName> deadPeers = deadPeers(stream);
         if (!context.hasCredentialsFor(stream.id())) {
-            return waitBecause(stream, "there are no credentials for its account. Start its servers, or use `stretchc plan --lost` if they are permanently lost.");
+            return waitBecause(
+                    stream,
+                    "there are no credentials for its account. Start its servers, or use `stretchc plan --lost` if they are permanently lost.");
         }
         if (deadPeers.isEmpty() && !stream.hasNoSurvivor() && stream.leader() != null) {
             return decideForMissingPeers(stream);

@@ -1,8 +1,5 @@
 package io.stretchc.recovery.plan.failover;
 
-import java.util.stream.Stream;
-import io.stretchc.recovery.plan.builder.StalledCopies;
-import io.stretchc.recovery.steps.Condition;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -13,6 +10,7 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
+import io.stretchc.recovery.plan.builder.StalledCopies;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -21,6 +19,7 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.Recreation;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.ScaleDown;
 import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.release.Quorum;
 import java.util.Comparator;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Plans the failover from a site that is permanently lost. {@link StreamRecoveryDecisions} decides what happens to each
@@ -84,7 +84,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         return context.hasMetaLeader()
                 && context.metaMembersInSite().isEmpty()
                 && context.runningArbiters().isEmpty()
-                && context.streams().stream().noneMatch(stream -> stream.isDegraded() && context.hasCredentialsFor(stream.id()));
+                && context.streams().stream()
+                        .noneMatch(stream -> stream.isDegraded() && context.hasCredentialsFor(stream.id()));
     }
 
     /** Without the site and the arbiters, the reachable members must be a majority of the remaining ones. */
@@ -108,7 +109,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     @Override
     protected PlanResult buildSteps() {
         if (isAlreadyRecovered()) {
-            return new PlanResult.NothingToDo(Messages.format("""
+            return new PlanResult.NothingToDo(
+                    Messages.format("""
                 The failover from %s is complete: the meta group has a leader, and no lost server is still a
                 peer.%s""", context.describeScope(), describeStreamsLeftToOwners()));
         }
@@ -228,13 +230,15 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 "The stand-ins restore the stream's quorum. The step checks the last sequence, because an"
                         + " empty stream also reports as healthy.");
         awaitStreams(
-                updatableStreams(stream -> !stream.isMoving() && stream.isDegraded() && stream.hasQuorum() && stream.replicas() > 1),
+                updatableStreams(stream ->
+                        !stream.isMoving() && stream.isDegraded() && stream.hasQuorum() && stream.replicas() > 1),
                 "The stand-in starts empty, and must catch up before any stream moves.");
     }
 
     /** Returns those of the selected streams that the plan can update and repair. */
     private Stream<StreamAssessment> updatableStreams(Predicate<StreamAssessment> filter) {
-        return context.streams(filter).filter(stream -> context.hasCredentialsFor(stream.id()) && !systemAccountRecovery.contains(stream));
+        return context.streams(filter)
+                .filter(stream -> context.hasCredentialsFor(stream.id()) && !systemAccountRecovery.contains(stream));
     }
 
     /** Starts all moves before it waits for any, so that they run in parallel. */
@@ -343,7 +347,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             }
             steps.cluster()
                     .removeDeadMember(members.get(i), requireMetaLeader())
-                    .addWithReason("A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.");
+                    .addWithReason(
+                            "A lost peer counts toward the quorum until it is removed. Peers are removed one at a time.");
         }
     }
 
@@ -351,15 +356,20 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private void prepareMetaLeader(ServerName leader) {
         List<ServerName> arbiters = ServerModel.names(quorumChoice.standbys());
         if (!arbiters.isEmpty()) {
-            steps.cluster().awaitCurrentMembers(arbiters).addWithReason("An arbiter that joins after a removal could be given replicas.");
+            steps.cluster()
+                    .awaitCurrentMembers(arbiters)
+                    .addWithReason("An arbiter that joins after a removal could be given replicas.");
         }
         steps.cluster()
                 .moveMetaLeader(List.of(leader), "lead-meta-" + leader)
-                .addWithReason("A stream that no server can refill drops its lost peers only if the meta leader has one of its replicas. The commands for its owner depend on that.");
+                .addWithReason(
+                        "A stream that no server can refill drops its lost peers only if the meta leader has one of its replicas. The commands for its owner depend on that.");
     }
 
     private List<Condition> requireMetaLeader() {
-        return systemAccountRecovery.requiredMetaLeader().stream().<Condition>map(leader -> new MetaLeaderAmong(List.of(leader))).toList();
+        return systemAccountRecovery.requiredMetaLeader().stream()
+                .<Condition>map(leader -> new MetaLeaderAmong(List.of(leader)))
+                .toList();
     }
 
     private void removeArbiters() {
@@ -410,7 +420,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         List<ServerName> preferred = context.preferredLeaders(context.survivors());
         // A stand-in may have won the election. If there are arbiters, the leader has moved before their removal.
         boolean mayLeadElsewhere = order == RecoveryOrder.STAND_INS
-                || ((temporaryArbiters().isEmpty() || systemAccountRecovery.requiredMetaLeader().isPresent()) && preferred.size() < context.survivors().size());
+                || ((temporaryArbiters().isEmpty()
+                                || systemAccountRecovery.requiredMetaLeader().isPresent())
+                        && preferred.size() < context.survivors().size());
         if (mayLeadElsewhere && !context.sharesMetaGroup()) {
             steps.cluster()
                     .moveMetaLeader(preferred, "lead-meta")

@@ -1,8 +1,5 @@
 package io.stretchc.recovery.plan.failover;
 
-import io.stretchc.recovery.plan.OwnerTask;
-import io.stretchc.recovery.manual.CliCommands;
-import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.compiler.compile.OriginalPlacement;
@@ -10,11 +7,14 @@ import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -104,7 +104,11 @@ final class StreamRecoveryDecisions {
     private final SortedMap<StreamId, List<ServerName>> blockedStreams = new TreeMap<>();
 
     StreamRecoveryDecisions(
-            PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order, AccountLimits limits) {
+            PlanningContext context,
+            PlacementSearch placements,
+            PlanFindings findings,
+            RecoveryOrder order,
+            AccountLimits limits) {
         this.limits = limits;
         this.systemAccountRecovery = new SystemAccountRecovery(context, placements, findings, order);
         this.context = context;
@@ -279,7 +283,8 @@ final class StreamRecoveryDecisions {
             excess = limits.reserveScaling(stream.state(), interimReplicas);
         }
         if (excess.isPresent()) {
-            systemAccountRecovery.add(stream, "The account does not allow scaling down: " + excess.get() + ". Raise its limits first.");
+            systemAccountRecovery.add(
+                    stream, "The account does not allow scaling down: " + excess.get() + ". Raise its limits first.");
             return;
         }
         scaleDowns.add(new ScaleDown(stream, interimReplicas, finalReplicas));
@@ -367,7 +372,9 @@ final class StreamRecoveryDecisions {
     private boolean tryRestore(LostStream stream) {
         Backup backup = context.input().backups().get(stream.loss().id());
         Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
-        if (backup == null || !context.hasCredentialsFor(stream.loss().id()) || tags.isEmpty()
+        if (backup == null
+                || !context.hasCredentialsFor(stream.loss().id())
+                || tags.isEmpty()
                 || !context.unreachableOutsideSite().isEmpty()) {
             return false;
         }
@@ -396,8 +403,13 @@ final class StreamRecoveryDecisions {
         }
         Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
         if (!context.hasCredentialsFor(loss.id())) {
-            leaveUnrecovered(stream, "there are no credentials for its account. Its owner must delete it, then create or restore it.");
-            findings.leaveToOwner(loss.id(), OwnerTask.State.UNAVAILABLE, "No replica survives. Delete the stream, then create it again or restore it from a backup.",
+            leaveUnrecovered(
+                    stream,
+                    "there are no credentials for its account. Its owner must delete it, then create or restore it.");
+            findings.leaveToOwner(
+                    loss.id(),
+                    OwnerTask.State.UNAVAILABLE,
+                    "No replica survives. Delete the stream, then create it again or restore it from a backup.",
                     List.of(CliCommands.forOwner("rm -f", List.of(), loss.stream())));
         } else if (!stream.isDeclared()) {
             leaveUnrecovered(stream, "it is not in the topology. Delete it, then restore it from a backup.");

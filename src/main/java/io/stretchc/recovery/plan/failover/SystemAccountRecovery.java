@@ -1,22 +1,22 @@
 package io.stretchc.recovery.plan.failover;
 
-import io.stretchc.recovery.plan.builder.StreamSteps;
-import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.release.ServerFact;
-import io.stretchc.release.Quorum;
-import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.builder.PlanFindings;
-import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.builder.OwnerCommands;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
+import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.builder.StreamSteps;
 import io.stretchc.recovery.plan.context.Lists;
-import java.util.List;
-import java.util.LinkedHashMap;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.release.Quorum;
+import io.stretchc.release.ServerFact;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Recovers the streams that a failover cannot update, because it lacks the credentials of their accounts or those
@@ -41,7 +41,8 @@ final class SystemAccountRecovery {
 
     private Optional<ServerName> metaLeader = Optional.empty();
 
-    SystemAccountRecovery(PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
+    SystemAccountRecovery(
+            PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
         this.context = context;
         this.placements = placements;
         this.findings = findings;
@@ -62,21 +63,33 @@ final class SystemAccountRecovery {
         if (order == RecoveryOrder.STAND_INS) {
             return;
         }
-        List<StreamAssessment> incomplete = obstacles.keySet().stream().filter(stream -> !isRefilled(stream)).toList();
-        if (order == RecoveryOrder.MOVES_FIRST && !incomplete.isEmpty() && !context.metaMembersInSite().isEmpty()) {
+        List<StreamAssessment> incomplete = obstacles.keySet().stream()
+                .filter(stream -> !isRefilled(stream))
+                .toList();
+        if (order == RecoveryOrder.MOVES_FIRST
+                && !incomplete.isEmpty()
+                && !context.metaMembersInSite().isEmpty()) {
             metaLeader = context.survivors().stream()
-                    .max(Comparator.comparing((ServerName server) -> countStreamsThatNeed(server, incomplete)).thenComparing(server -> -countStreamsOn(server, incomplete)).thenComparing(Comparator.<ServerName>reverseOrder()));
+                    .max(Comparator.comparing((ServerName server) -> countStreamsThatNeed(server, incomplete))
+                            .thenComparing(server -> -countStreamsOn(server, incomplete))
+                            .thenComparing(Comparator.<ServerName>reverseOrder()));
         }
         incomplete.forEach(this::leaveToOwner);
     }
 
     private long countStreamsThatNeed(ServerName leader, List<StreamAssessment> incomplete) {
-        return countStreamsOn(leader, incomplete.stream().filter(stream -> !regainsQuorum(stream) && canElectWithoutLostPeers(stream)).toList());
+        return countStreamsOn(
+                leader,
+                incomplete.stream()
+                        .filter(stream -> !regainsQuorum(stream) && canElectWithoutLostPeers(stream))
+                        .toList());
     }
 
     /** A stream that has dropped its lost peers takes its owner three commands to move, instead of one. */
     private static long countStreamsOn(ServerName server, List<StreamAssessment> streams) {
-        return streams.stream().filter(stream -> stream.holders().contains(server)).count();
+        return streams.stream()
+                .filter(stream -> stream.holders().contains(server))
+                .count();
     }
 
     /** Returns the server that must be the meta leader while peers are removed; empty if any may be. */
@@ -87,20 +100,28 @@ final class SystemAccountRecovery {
     // The state after the removals
 
     private List<ServerName> lostPeers(StreamAssessment stream) {
-        return stream.peers().stream().filter(context.metaMembersInSite()::contains).toList();
+        return stream.peers().stream()
+                .filter(context.metaMembersInSite()::contains)
+                .toList();
     }
 
     private int countNewPeers(StreamAssessment stream, int removedPeers) {
         List<ServerName> staying = Lists.without(stream.peers(), lostPeers(stream));
         int surplus = Math.max(0, stream.peers().size() - stream.replicas());
-        return Math.max(0, Math.min(removedPeers - surplus, placements.candidates(stream.tags(), staying).size()));
+        return Math.max(
+                0,
+                Math.min(
+                        removedPeers - surplus,
+                        placements.candidates(stream.tags(), staying).size()));
     }
 
     private int finalReplicas(StreamAssessment stream) {
         if (order == RecoveryOrder.STAND_INS) {
-            return stream.replicas() - context.unreachableOutsideSite(stream.peers()).size();
+            return stream.replicas()
+                    - context.unreachableOutsideSite(stream.peers()).size();
         }
-        int replicas = context.filterReachable(stream.peers()).size() + countNewPeers(stream, lostPeers(stream).size());
+        int replicas = context.filterReachable(stream.peers()).size()
+                + countNewPeers(stream, lostPeers(stream).size());
         return Math.min(replicas, stream.replicas());
     }
 
@@ -131,11 +152,21 @@ final class SystemAccountRecovery {
     private void leaveToOwner(StreamAssessment stream) {
         String obstacle = Objects.requireNonNull(obstacles.get(stream));
         if (!context.unreachableOutsideSite(stream.peers()).isEmpty()) {
-            findings.leaveToOwner(stream.id(), stateOf(stream), "Other servers with a replica are unreachable too. Start them.", List.of());
+            findings.leaveToOwner(
+                    stream.id(),
+                    stateOf(stream),
+                    "Other servers with a replica are unreachable too. Start them.",
+                    List.of());
             return;
         }
-        String advice = acceptsWrites(stream) ? " The commands are optional: they restore fault tolerance before the failback." : "";
-        findings.leaveToOwner(stream.id(), stateOf(stream), "Too few surviving servers match the placement. " + obstacle + advice, findCommands(stream));
+        String advice = acceptsWrites(stream)
+                ? " The commands are optional: they restore fault tolerance before the failback."
+                : "";
+        findings.leaveToOwner(
+                stream.id(),
+                stateOf(stream),
+                "Too few surviving servers match the placement. " + obstacle + advice,
+                findCommands(stream));
     }
 
     private OwnerTask.State stateOf(StreamAssessment stream) {
@@ -169,11 +200,13 @@ final class SystemAccountRecovery {
         }
         for (StreamAssessment stream : obstacles.keySet()) {
             int quorum = Quorum.of(stream.replicas());
-            List<ServerName> gone = lostPeers(stream).stream().filter(removed::contains).toList();
+            List<ServerName> gone =
+                    lostPeers(stream).stream().filter(removed::contains).toList();
             int replicas = stream.holders().size() + countNewPeers(stream, gone.size());
             if (countNewPeers(stream, lostPeers(stream).size()) >= quorum && replicas >= quorum) {
                 steps.awaitNewPeers(stream, replicas, isRefilled(stream) ? gone : List.of())
-                        .addWithReason("The new replica must have the messages before the next lost peer is replaced, or empty replicas could elect a leader.");
+                        .addWithReason(
+                                "The new replica must have the messages before the next lost peer is replaced, or empty replicas could elect a leader.");
             }
         }
     }
@@ -185,7 +218,8 @@ final class SystemAccountRecovery {
                 : "Removing the lost servers gives their replicas to the surviving servers of the stream's placement.";
         obstacles.keySet().stream().filter(this::acceptsWrites).forEach(stream -> {
             boolean losesPeers = order != RecoveryOrder.STAND_INS && isRefilled(stream);
-            steps.awaitReplicas(stream, finalReplicas(stream), losesPeers ? lostPeers(stream) : List.of()).addWithReason(reason);
+            steps.awaitReplicas(stream, finalReplicas(stream), losesPeers ? lostPeers(stream) : List.of())
+                    .addWithReason(reason);
         });
     }
 }

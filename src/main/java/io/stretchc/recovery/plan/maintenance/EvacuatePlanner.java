@@ -1,15 +1,15 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.recovery.plan.OwnerTask;
-import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -138,9 +138,12 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
             leavingReplicas.put(stream, drainedHolders(stream).subList(0, needed));
             return;
         }
-        findings.leaveToOwner(stream.id(), OwnerTask.State.UNAVAILABLE,
+        findings.leaveToOwner(
+                stream.id(),
+                OwnerTask.State.UNAVAILABLE,
                 "It rejects writes while the drained servers are stopped, because too few other servers match its placement. Changing that needs the account's credentials.",
-                placements.findFallbackTags(stream).map(new OwnerCommands(context, stream)::move).stream().toList());
+                placements.findFallbackTags(stream).map(new OwnerCommands(context, stream)::move).stream()
+                        .toList());
     }
 
     private List<ServerName> drainedHolders(StreamAssessment stream) {
@@ -152,8 +155,10 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
         joinServers(arbiters, "The arbiter keeps the quorum of the meta group while the drained servers are stopped.");
         drainedServers.forEach(steps.servers()::addCordon);
-        fallbacks.forEach((stream, tags) -> moves.move(stream, tags, "The stream would lose its quorum, and too few other servers match its placement."));
-        leavingReplicas.forEach((stream, peers) -> moves.drain(stream, peers, "The stream would be unavailable without the drained servers."));
+        fallbacks.forEach((stream, tags) -> moves.move(
+                stream, tags, "The stream would lose its quorum, and too few other servers match its placement."));
+        leavingReplicas.forEach((stream, peers) ->
+                moves.drain(stream, peers, "The stream would be unavailable without the drained servers."));
         leaderMoves.forEach((stream, candidates) -> steps.streams()
                 .moveLeader(stream.id(), candidates)
                 .addWithReason("The stream keeps its quorum without the drained servers, so only its leader moves."));

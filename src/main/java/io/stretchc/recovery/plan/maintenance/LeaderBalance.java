@@ -1,15 +1,15 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.language.topology.ServerName;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Comparator;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Chooses the leader of each replicated stream, so that servers lead about equally many. A leader stays where it is
@@ -53,7 +53,8 @@ final class LeaderBalance {
         StreamAssessment found = null;
         int greatestGap = 1;
         for (Map.Entry<StreamAssessment, List<ServerName>> entry : candidates.entrySet()) {
-            int gap = loadOf(Objects.requireNonNull(leaders.get(entry.getKey()))) - loadOf(leastLoaded(entry.getValue()));
+            int gap =
+                    loadOf(Objects.requireNonNull(leaders.get(entry.getKey()))) - loadOf(leastLoaded(entry.getValue()));
             if (gap > greatestGap) {
                 greatestGap = gap;
                 found = entry.getKey();

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.recovery.plan.builder.OwnerCommands;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -13,6 +12,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
+import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
@@ -88,7 +88,8 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (stream.hasNoSurvivor()) {
             streamsWithoutSurvivor.add(stream.path());
             findings.addLoss(LossReport.forPermanentLoss(stream));
-        } else if (!context.hasCredentialsFor(stream.id()) && peers.stream().noneMatch(peer -> stalePeers.isMetaMember(peer.id()))) {
+        } else if (!context.hasCredentialsFor(stream.id())
+                && peers.stream().noneMatch(peer -> stalePeers.isMetaMember(peer.id()))) {
             new OwnerCommands(context, stream).leaveStalePeers(findings, context.filterUnreachable(stream.peers()));
         } else if (stream.hasOnlyMinorityLeft() || stream.leader() == null) {
             refuseForStream(stream, Reason.UNFINISHED, """
@@ -222,7 +223,8 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         removeServers(formerServers);
         streamsRefilledByRemovals.forEach(stream -> steps.streams()
                 .awaitReplicas(stream, stream.replicas(), List.of())
-                .addWithReason("The removal of a stale peer gives its replica to another server of the stream's placement."));
+                .addWithReason(
+                        "The removal of a stale peer gives its replica to another server of the stream's placement."));
         addWarnings();
         boolean hasStalePeers = !stalePeersByStream.isEmpty()
                 || !staleMembers.isEmpty()

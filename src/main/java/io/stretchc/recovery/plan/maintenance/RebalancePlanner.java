@@ -1,21 +1,21 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.recovery.plan.WarningKind;
-import io.stretchc.recovery.steps.StreamCondition;
-import io.stretchc.recovery.plan.context.StreamAssessment;
-import java.util.stream.Stream;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.steps.MoveReplica;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.List;
-import java.util.LinkedHashMap;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import java.util.ArrayList;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.StreamCondition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Plans how the replicas and leaders of a healthy cluster are spread. No configuration changes, and streams that lack
@@ -36,15 +36,21 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
     @Override
     protected PlanResult buildSteps() {
         List<StreamAssessment> settled = context.streams(this::isSettled).toList();
-        List<StreamAssessment> movable = settled.stream().filter(stream -> !context.isMoveUnreliable(stream.replicas())).toList();
+        List<StreamAssessment> movable = settled.stream()
+                .filter(stream -> !context.isMoveUnreliable(stream.replicas()))
+                .toList();
         var replicas = new ReplicaBalance(context, placements, movable);
 
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
         if (!replicas.moves().isEmpty()) {
-            steps.cluster().awaitCurrentMembers(finalHosts()).addWithReason("All servers must be current peers before replicas move.");
+            steps.cluster()
+                    .awaitCurrentMembers(finalHosts())
+                    .addWithReason("All servers must be current peers before replicas move.");
         }
         replicas.moves().forEach(this::moveReplicas);
-        List<StreamAssessment> replicated = settled.stream().filter(stream -> stream.replicas() > 1 && context.hasCredentialsFor(stream.id())).toList();
+        List<StreamAssessment> replicated = settled.stream()
+                .filter(stream -> stream.replicas() > 1 && context.hasCredentialsFor(stream.id()))
+                .toList();
         moveStreamLeaders(replicated, replicas);
         replicated.forEach(stream -> moveConsumerLeaders(stream, replicas));
         steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
@@ -53,7 +59,8 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
         remarks.forEach(remark -> findings.addWarning(WarningKind.NOT_REBALANCED, remark));
         return finishIfNeeded(
                 "Each replica is copied to its new server before the old one is dropped, so no data is at risk.",
-                String.join(" ", Lists.concat(List.of("No replica or leader can move to improve the balance."), remarks)));
+                String.join(
+                        " ", Lists.concat(List.of("No replica or leader can move to improve the balance."), remarks)));
     }
 
     private boolean isSettled(StreamAssessment stream) {
@@ -69,7 +76,9 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
             String cause = move.spansSites()
                     ? "All replicas of the stream are in one site, and would be lost with it."
                     : "The server has more replicas than others.";
-            moves.moveReplica(stream, new MoveReplica(stream.id(), List.of(move.source()), 0, move.tags()),
+            moves.moveReplica(
+                    stream,
+                    new MoveReplica(stream.id(), List.of(move.source()), 0, move.tags()),
                     cause + " The replica moves to " + Messages.quote(move.destination()) + ".");
         }
         steps.projected().recordSitesKept(stream);
@@ -81,13 +90,16 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
             List<ServerName> preferred = placements.inPreferredSite(stream.state(), replicas.peersOf(stream));
             candidates.put(stream, preferred.isEmpty() ? replicas.peersOf(stream) : preferred);
         }
-        List<ServerName> fixedLeaders = context.streams(stream -> stream.replicas() > 1 && !candidates.containsKey(stream))
+        List<ServerName> fixedLeaders = context.streams(
+                        stream -> stream.replicas() > 1 && !candidates.containsKey(stream))
                 .flatMap(stream -> Stream.ofNullable(stream.leader()))
                 .toList();
         new LeaderBalance(candidates, fixedLeaders).leaders().forEach((stream, leader) -> {
             if (!leader.equals(stream.leader())) {
-                steps.streams().moveLeader(stream.id(), List.of(leader))
-                        .addWithReason("This peer leads the fewest streams, in the stream's preferred site if it has one.");
+                steps.streams()
+                        .moveLeader(stream.id(), List.of(leader))
+                        .addWithReason(
+                                "This peer leads the fewest streams, in the stream's preferred site if it has one.");
             }
         });
     }
@@ -98,10 +110,13 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
         if (preferred.isEmpty() || preferred.size() == peers.size()) {
             return;
         }
-        boolean mayElect = replicas.moves().containsKey(stream) && stream.state().consumers().stream().anyMatch(ConsumerState::durable);
+        boolean mayElect = replicas.moves().containsKey(stream)
+                && stream.state().consumers().stream().anyMatch(ConsumerState::durable);
         if (mayElect || !new StreamCondition.ConsumerLeadersAmong(stream.id(), preferred).holds(context.snapshot())) {
-            steps.streams().moveConsumerLeaders(stream.id(), preferred)
-                    .addWithReason("Consumer leaders deliver the messages, so they belong in the stream's preferred site.");
+            steps.streams()
+                    .moveConsumerLeaders(stream.id(), preferred)
+                    .addWithReason(
+                            "Consumer leaders deliver the messages, so they belong in the stream's preferred site.");
         }
     }
 
@@ -110,15 +125,26 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
         var remarks = new ArrayList<String>();
         List<String> unsettled = context.streamPaths(stream -> !isSettled(stream));
         if (!unsettled.isEmpty()) {
-            remarks.add(Messages.format("%s [is|are] left alone until [it is|they are] fully replicated, with all consumers. `stretchc status` shows what is missing.", unsettled));
+            remarks.add(Messages.format(
+                    "%s [is|are] left alone until [it is|they are] fully replicated, with all consumers. `stretchc status` shows what is missing.",
+                    unsettled));
         }
-        List<String> confined = settled.stream().filter(replicas::isConfined).map(StreamAssessment::path).toList();
+        List<String> confined = settled.stream()
+                .filter(replicas::isConfined)
+                .map(StreamAssessment::path)
+                .toList();
         if (!confined.isEmpty()) {
-            remarks.add(Messages.format("%s [stays|stay] in one site: no server of another has enough storage, and tags that tell it apart.", confined));
+            remarks.add(Messages.format(
+                    "%s [stays|stay] in one site: no server of another has enough storage, and tags that tell it apart.",
+                    confined));
         }
-        long withoutCredentials = settled.stream().filter(stream -> stream.replicas() > 1 && !context.hasCredentialsFor(stream.id())).count();
+        long withoutCredentials = settled.stream()
+                .filter(stream -> stream.replicas() > 1 && !context.hasCredentialsFor(stream.id()))
+                .count();
         if (withoutCredentials > 0) {
-            remarks.add(Messages.format("The leaders of %s [stream|streams] cannot be moved without the credentials of their accounts.", withoutCredentials));
+            remarks.add(Messages.format(
+                    "The leaders of %s [stream|streams] cannot be moved without the credentials of their accounts.",
+                    withoutCredentials));
         }
         return remarks;
     }

@@ -1,8 +1,5 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.recovery.plan.builder.OwnerCommands;
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -12,6 +9,7 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
@@ -26,10 +24,12 @@ import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ShellWord;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -233,9 +233,11 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 .addWithReason("All servers must be current peers before replicas move.");
         String replaceReason = "The replica on " + Messages.quote(lostServer)
                 + " is lost. Another server with matching tags rebuilds it from the other replicas.";
-        Map<Boolean, List<StreamAssessment>> byCredentials = affectedStreams.stream().collect(Collectors.partitioningBy(stream -> context.hasCredentialsFor(stream.id())));
+        Map<Boolean, List<StreamAssessment>> byCredentials = affectedStreams.stream()
+                .collect(Collectors.partitioningBy(stream -> context.hasCredentialsFor(stream.id())));
         for (StreamAssessment stream : byCredentials.getOrDefault(true, List.of())) {
-            moves.replacePeers(stream, List.of(lostServer), "not needed: the other replicas have all messages", replaceReason);
+            moves.replacePeers(
+                    stream, List.of(lostServer), "not needed: the other replicas have all messages", replaceReason);
         }
         List<StreamAssessment> withoutCredentials = byCredentials.getOrDefault(false, List.of());
         if (context.metaMembers().contains(lostServer)) {
@@ -245,9 +247,12 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     .removeDeadMember(lostServer, successorIsReady)
                     .addWithReason(describeRemainingReplicas(withoutCredentials) + " Its name is then rejected for five"
                             + " minutes; up to 2.10.27 and 2.11.1, until the other servers have restarted.");
-            withoutCredentials.forEach(stream -> steps.streams().awaitReplicas(stream, stream.replicas(), List.of(lostServer)).addWithReason(replaceReason));
+            withoutCredentials.forEach(stream -> steps.streams()
+                    .awaitReplicas(stream, stream.replicas(), List.of(lostServer))
+                    .addWithReason(replaceReason));
         } else {
-            withoutCredentials.forEach(stream -> new OwnerCommands(context, stream).leaveStalePeers(findings, List.of(lostServer)));
+            withoutCredentials.forEach(
+                    stream -> new OwnerCommands(context, stream).leaveStalePeers(findings, List.of(lostServer)));
         }
         addWarnings(successor);
         String strategy = Messages.format("""

@@ -1,22 +1,22 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import java.util.TreeMap;
-import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.context.PlacementSearch;
-import java.util.Optional;
-import java.util.Objects;
-import io.stretchc.recovery.plan.context.MoveCapacity;
-import java.util.Map;
 import io.stretchc.recovery.plan.context.Lists;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.Collections;
+import io.stretchc.recovery.plan.context.MoveCapacity;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.SiteSpread;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Chooses the replica moves of a rebalance. Each stream that is confined to one site first gets a replica in another.
@@ -53,8 +53,10 @@ final class ReplicaBalance {
             stream.peers().forEach(peer -> load.computeIfPresent(peer, (server, count) -> count + 1));
         }
         movable.stream()
-                .sorted(Comparator.comparing((StreamAssessment stream) -> stream.replicas() == 1).thenComparing(StreamAssessment::bytes))
-                .forEach(stream -> stream.peers().forEach(peer -> movableOn(peer).add(stream)));
+                .sorted(Comparator.comparing((StreamAssessment stream) -> stream.replicas() == 1)
+                        .thenComparing(StreamAssessment::bytes))
+                .forEach(
+                        stream -> stream.peers().forEach(peer -> movableOn(peer).add(stream)));
         movable.forEach(this::spreadIfConfined);
         boolean hasMoved = true;
         while (hasMoved) {
@@ -68,7 +70,9 @@ final class ReplicaBalance {
 
     /** Returns the peers of a stream after the moves. */
     List<ServerName> peersOf(StreamAssessment stream) {
-        return Objects.requireNonNull(peersByStream.get(stream)).stream().sorted().toList();
+        return Objects.requireNonNull(peersByStream.get(stream)).stream()
+                .sorted()
+                .toList();
     }
 
     /** Returns whether a stream is in one site after the moves, although its placement matches servers of another. */
@@ -117,7 +121,9 @@ final class ReplicaBalance {
 
     private Optional<Move> findMove(StreamAssessment stream, ServerName source, ServerName destination) {
         List<ServerName> peers = peersOf(stream);
-        if (peers.contains(destination) || stream.peers().contains(destination) || !capacity.hasRoom(stream, destination)) {
+        if (peers.contains(destination)
+                || stream.peers().contains(destination)
+                || !capacity.hasRoom(stream, destination)) {
             return Optional.empty();
         }
         List<ServerName> staying = Lists.without(peers, List.of(source));
@@ -125,7 +131,9 @@ final class ReplicaBalance {
         // A stream with one replica stays in its site, which is probably that of its clients.
         boolean keepsSites = stream.replicas() == 1
                 ? spread.siteOf(source).equals(spread.siteOf(destination))
-                : spread.groupBySite(after).keySet().containsAll(spread.groupBySite(peers).keySet());
+                : spread.groupBySite(after)
+                        .keySet()
+                        .containsAll(spread.groupBySite(peers).keySet());
         if (!keepsSites) {
             return Optional.empty();
         }
@@ -133,10 +141,12 @@ final class ReplicaBalance {
         if (!possible.contains(destination)) {
             return Optional.empty();
         }
-        List<ServerName> others = Lists.without(placements.possibleNewPeers(stream.tags(), List.of()), List.of(destination));
+        List<ServerName> others =
+                Lists.without(placements.possibleNewPeers(stream.tags(), List.of()), List.of(destination));
         boolean spansSites = spread.countSites(peers) == 1 && spread.countSites(after) > 1;
         // Tags that name the destination alone are the clearest, but the stream's peers are never chosen anyway.
-        return placements.findSelectingTags(List.of(destination), others)
+        return placements
+                .findSelectingTags(List.of(destination), others)
                 .or(() -> placements.findSelectingTags(List.of(destination), Lists.without(others, peers)))
                 .map(tags -> new Move(source, destination, tags, spansSites));
     }

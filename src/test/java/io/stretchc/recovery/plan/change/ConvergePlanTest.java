@@ -18,7 +18,6 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.ChangedTopology;
-import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.GoldenSections;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;

@@ -1,28 +1,29 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.recovery.plan.LossEntry;
-import java.time.Instant;
-import io.stretchc.recovery.plan.ConsumerLoss;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.stretchc.recovery.plan.WarningKind;
-import org.junit.jupiter.api.Test;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.PlanWarning;
-import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.OwnerTask;
-import java.util.Map;
-import java.util.List;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.AccountUsage;
-import io.stretchc.cluster.snapshot.AccountTier;
+
 import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.AccountTier;
+import io.stretchc.cluster.snapshot.AccountUsage;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlanWarning;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** Plans never need more than the limits and replica tiers of an account allow. */
 class AccountLimitsTest {
@@ -32,15 +33,20 @@ class AccountLimitsTest {
     void scalingToAMissingTierIsRefused() {
         World world = Tenants.healthy("2.10.27").with("foo", withOneReplica());
 
-        assertThat(LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(1, AccountTier.UNLIMITED))).problem()).contains("`foo`", "R3");
+        assertThat(LostSite.refusedFor(
+                                Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(1, AccountTier.UNLIMITED)))
+                        .problem())
+                .contains("`foo`", "R3");
     }
 
     @Test
     void creatingAStreamBeyondTheLimitIsRefused() {
-        World world = Tenants.healthy("2.10.27").without("foo").with("other", new World.Stream("emea_1", "us_1", "us_2"));
+        World world =
+                Tenants.healthy("2.10.27").without("foo").with("other", new World.Stream("emea_1", "us_1", "us_2"));
 
         LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(3, 1)));
-        assertThat(LostSite.ids(LostSite.planned(result(world, CHANGE, tier(3, 2))))).contains("create-APP-foo");
+        assertThat(LostSite.ids(LostSite.planned(result(world, CHANGE, tier(3, 2)))))
+                .contains("create-APP-foo");
     }
 
     @Test
@@ -49,11 +55,21 @@ class AccountLimitsTest {
         Tenants.add(world, "first", "emea_2", "us_3").account = "APP";
         Tenants.add(world, "second", "emea_2", "us_3").account = "APP";
 
-        PlanResult result = result(world, LostSite.change(List.of(), List.of(new ServerName("us_3"))), tier(2, AccountTier.UNLIMITED), tier(3, 2));
+        PlanResult result = result(
+                world,
+                LostSite.change(List.of(), List.of(new ServerName("us_3"))),
+                tier(2, AccountTier.UNLIMITED),
+                tier(3, 2));
 
-        assertThat(LostSite.ids(LostSite.planned(result))).contains("scale-APP-first").doesNotContain("scale-APP-second");
-        assertThat(((PlanResult.Planned) result).warnings()).filteredOn(warning -> warning.kind() == WarningKind.STREAM_INTERRUPTED)
-                .singleElement().extracting(PlanWarning::text).asString().contains("`APP/second`");
+        assertThat(LostSite.ids(LostSite.planned(result)))
+                .contains("scale-APP-first")
+                .doesNotContain("scale-APP-second");
+        assertThat(((PlanResult.Planned) result).warnings())
+                .filteredOn(warning -> warning.kind() == WarningKind.STREAM_INTERRUPTED)
+                .singleElement()
+                .extracting(PlanWarning::text)
+                .asString()
+                .contains("`APP/second`");
     }
 
     @Test
@@ -62,10 +78,13 @@ class AccountLimitsTest {
         Tenants.add(world, "wide", "us_1", "us_2", "us_3", "emea_1", "emea_2").account = "APP";
         world.killed("us_1", "us_2", "us_3").leaderless();
 
-        Plan plan = LostSite.planned(result(world, new Scenario.Recover(Tenants.US), tier(3, 1), tier(5, AccountTier.UNLIMITED)));
+        Plan plan = LostSite.planned(
+                result(world, new Scenario.Recover(Tenants.US), tier(3, 1), tier(5, AccountTier.UNLIMITED)));
 
-        assertThat(plan.steps()).allMatch(step -> step.action().configuredReplicas().isEmpty());
-        assertThat(plan.streamsLeftToOwners()).containsExactly(Map.entry(new StreamId("APP", "wide"), OwnerTask.State.UNDER_REPLICATED));
+        assertThat(plan.steps())
+                .allMatch(step -> step.action().configuredReplicas().isEmpty());
+        assertThat(plan.streamsLeftToOwners())
+                .containsExactly(Map.entry(new StreamId("APP", "wide"), OwnerTask.State.UNDER_REPLICATED));
         assertThat(plan.displayName(new StreamId("APP", "wide"))).isEqualTo("Billing/wide");
     }
 
@@ -81,11 +100,13 @@ class AccountLimitsTest {
 
     private static PlanResult result(World world, Scenario scenario, AccountTier... tiers) {
         ClusterSnapshot snapshot = world.snapshot();
-        AccountState account = new AccountState("APP", "Billing", AccountState.Status.ACTIVE, null, List.of(tiers), List.of()).withUsageOf(snapshot.streams());
+        AccountState account = new AccountState(
+                        "APP", "Billing", AccountState.Status.ACTIVE, null, List.of(tiers), List.of())
+                .withUsageOf(snapshot.streams());
         return Tenants.result(Tenants.input(snapshot.withAccounts(List.of(account))), scenario);
     }
 
-@Test
+    @Test
     void aDrainMovesASingleReplicaAsItIsIfNoOtherTierExists() {
         World world = Tenants.healthy("2.10.27").without("foo");
         World.Stream single = Tenants.add(world, "single", "us_3");
@@ -102,15 +123,19 @@ class AccountLimitsTest {
         assertThat(unlimited.consumers()).isEmpty();
     }
 
-@Test
+    @Test
     void anExpiredAccountBlocksRestartsButNoFailover() {
         World world = Tenants.healthy("2.12.15");
         Tenants.add(world, "orders", "us_1", "us_2", "emea_1");
-        List<AccountState> expired = List.of(new AccountState(Tenants.SHOP, "Shop", AccountState.Status.EXPIRED, Instant.EPOCH, List.of(), List.of()));
+        List<AccountState> expired = List.of(new AccountState(
+                Tenants.SHOP, "Shop", AccountState.Status.EXPIRED, Instant.EPOCH, List.of(), List.of()));
 
-        PlanResult restart = Tenants.result(Tenants.input(world.snapshot().withAccounts(expired)), LostSite.change(List.of(), List.of(new ServerName("us_3"))));
+        PlanResult restart = Tenants.result(
+                Tenants.input(world.snapshot().withAccounts(expired)),
+                LostSite.change(List.of(), List.of(new ServerName("us_3"))));
         world.killed("us_1", "us_2", "us_3").leaderless();
-        Plan failover = LostSite.planned(Tenants.result(Tenants.input(world.snapshot().withAccounts(expired)), new Scenario.Recover(Tenants.US)));
+        Plan failover = LostSite.planned(Tenants.result(
+                Tenants.input(world.snapshot().withAccounts(expired)), new Scenario.Recover(Tenants.US)));
 
         LostSite.refusedFor(Refusal.Reason.ACCOUNT_INACTIVE, restart);
         assertThat(failover.steps()).noneMatch(step -> Tenants.id("orders").equals(step.action().stream()));

@@ -1,31 +1,32 @@
 package io.stretchc.recovery.plan.failover;
 
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.steps.ClusterAction;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.stretchc.recovery.simulate.ViolationCause;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.World;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.OwnerTask;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanAccount;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Tenants;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
-import org.junit.jupiter.params.provider.ValueSource;
+import io.stretchc.recovery.simulate.ViolationCause;
+import io.stretchc.recovery.steps.ClusterAction;
+import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import io.stretchc.recovery.simulate.Simulator;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.PlanAccount;
-import io.stretchc.recovery.plan.Plan;
 import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.recovery.plan.OwnerTask;
-import java.util.Map;
-import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.List;
-import io.stretchc.recovery.plan.ConsumerLoss;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.recovery.plan.PlannedScenario;
-import io.stretchc.cluster.status.World;
-import io.stretchc.recovery.plan.AlteredPlans;
-import io.stretchc.recovery.plan.LostSite;
-import io.stretchc.recovery.plan.Tenants;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failover with accounts for which there are no credentials. */
 class SystemAccountRecoveryTest {
@@ -36,33 +37,43 @@ class SystemAccountRecoveryTest {
     void onlyAccountsWithCredentialsAreUpdated(String version) {
         Plan plan = Tenants.plan(Tenants.lostSite(version), FAILOVER);
 
-        assertThat(plan.steps()).flatMap(step -> step.action().requiredAccount().stream().toList()).containsOnly("APP");
+        assertThat(plan.steps())
+                .flatMap(step -> step.action().requiredAccount().stream().toList())
+                .containsOnly("APP");
         assertThat(plan.accountsWithoutCredentials()).containsExactly(Tenants.SHOP);
         assertThat(plan.losses()).extracting(LossEntry::id).contains(Tenants.id("free"), Tenants.id("tagged"));
     }
 
     @Test
     void standInsLeaveNothingToOwners() {
-        assertThat(Tenants.plan(Tenants.lostSite("2.12.15"), FAILOVER).streamsLeftToOwners()).isEmpty();
+        assertThat(Tenants.plan(Tenants.lostSite("2.12.15"), FAILOVER).streamsLeftToOwners())
+                .isEmpty();
     }
 
     @Test
     void from215AStreamThatCannotBeRefilledAcceptsWritesWithFewerReplicas() {
         Plan plan = Tenants.plan(Tenants.lostSite("2.15.4"), FAILOVER);
 
-        assertThat(plan.streamsLeftToOwners()).containsExactly(Map.entry(Tenants.id("tagged"), OwnerTask.State.UNDER_REPLICATED));
-        assertThat(commands(plan, "tagged")).singleElement().asString().startsWith("nats stream edit -f --tag=dc:2 ").endsWith(" tagged");
+        assertThat(plan.streamsLeftToOwners())
+                .containsExactly(Map.entry(Tenants.id("tagged"), OwnerTask.State.UNDER_REPLICATED));
+        assertThat(commands(plan, "tagged"))
+                .singleElement()
+                .asString()
+                .startsWith("nats stream edit -f --tag=dc:2 ")
+                .endsWith(" tagged");
     }
 
     @Test
     void upTo214TheMetaLeaderIsTheServerThatHelpsMostStreams() {
         Plan plan = Tenants.plan(withWideStream(), FAILOVER);
 
-        assertThat(LostSite.ids(plan)).containsSubsequence("await-members", "lead-meta-emea_2", "remove-us_1", "remove-emea_4");
+        assertThat(LostSite.ids(plan))
+                .containsSubsequence("await-members", "lead-meta-emea_2", "remove-us_1", "remove-emea_4");
         assertThat(plan.streamsLeftToOwners())
                 .containsOnly(
                         Map.entry(Tenants.id("wide"), OwnerTask.State.UNDER_REPLICATED),
-                        Map.entry(Tenants.id("pair"), OwnerTask.State.UNAVAILABLE), Map.entry(Tenants.id("other_pair"), OwnerTask.State.UNAVAILABLE),
+                        Map.entry(Tenants.id("pair"), OwnerTask.State.UNAVAILABLE),
+                        Map.entry(Tenants.id("other_pair"), OwnerTask.State.UNAVAILABLE),
                         Map.entry(Tenants.id("tagged"), OwnerTask.State.UNAVAILABLE));
         assertThat(commands(plan, "pair")).hasSize(3).first().asString().contains("--replicas=1");
         assertThat(commands(plan, "tagged")).singleElement().asString().contains("--tag=dc:2");
@@ -77,7 +88,10 @@ class SystemAccountRecoveryTest {
 
     @Test
     void replacingTwoPeersWithoutAWaitViolatesASafetyRule() {
-        assertThat(causes("2.10.27", plan -> AlteredPlans.onlySteps(plan, step -> !step.id().text().equals("await-SHOP-free"))))
+        assertThat(causes(
+                        "2.10.27",
+                        plan -> AlteredPlans.onlySteps(
+                                plan, step -> !step.id().text().equals("await-SHOP-free"))))
                 .contains(ViolationCause.EMPTY_LEADER_POSSIBLE);
     }
 
@@ -86,9 +100,14 @@ class SystemAccountRecoveryTest {
         World world = withWideStream();
         Plan plan = Tenants.plan(world, FAILOVER);
         List<ServerName> anyHolder = List.of(new ServerName("emea_2"), new ServerName("emea_3"));
-        Plan lucky = AlteredPlans.steps(plan, step -> step.id().text().equals("lead-meta-emea_2") ? AlteredPlans.action(step, new ClusterAction.MoveMetaLeader(anyHolder)) : step);
+        Plan lucky = AlteredPlans.steps(
+                plan,
+                step -> step.id().text().equals("lead-meta-emea_2")
+                        ? AlteredPlans.action(step, new ClusterAction.MoveMetaLeader(anyHolder))
+                        : step);
 
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), lucky).violations())
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), lucky)
+                        .violations())
                 .extracting(Violation::cause)
                 .contains(ViolationCause.META_LEADER_NOT_CHOSEN);
     }
@@ -97,21 +116,26 @@ class SystemAccountRecoveryTest {
     void aStreamThatEndsWorseThanThePlanSaysViolatesASafetyRule() {
         var withoutTasks = new PlanAccount(Tenants.SHOP, "", /* lacksCredentials= */ true, List.of());
 
-        assertThat(causes("2.15.4", plan -> AlteredPlans.accounts(plan, List.of(withoutTasks)))).contains(ViolationCause.STREAM_UNDER_REPLICATED);
+        assertThat(causes("2.15.4", plan -> AlteredPlans.accounts(plan, List.of(withoutTasks))))
+                .contains(ViolationCause.STREAM_UNDER_REPLICATED);
     }
 
     @Test
     void aStepThatNeedsMissingCredentialsViolatesASafetyRule() {
         var app = new PlanAccount("APP", "", /* lacksCredentials= */ true, List.of());
 
-        assertThat(causes("2.15.4", plan -> AlteredPlans.accounts(plan, Lists.concat(List.of(app), plan.accounts())))).contains(ViolationCause.CREDENTIALS_MISSING);
+        assertThat(causes("2.15.4", plan -> AlteredPlans.accounts(plan, Lists.concat(List.of(app), plan.accounts()))))
+                .contains(ViolationCause.CREDENTIALS_MISSING);
     }
 
     @Test
     void aStreamThatStillCountsARemovedPeerIsLostWithItsLastReplica() {
         World before = Tenants.healthy("2.15.4");
         Tenants.add(before, "gone", "us_3", "removed_1");
-        PlanInput input = Tenants.input(Tenants.healthy("2.15.4").killed("us_1", "us_2", "us_3").leaderless().snapshot());
+        PlanInput input = Tenants.input(Tenants.healthy("2.15.4")
+                .killed("us_1", "us_2", "us_3")
+                .leaderless()
+                .snapshot());
 
         Plan plan = LostSite.planned(Tenants.result(input.withEarlierSnapshot(before.snapshot()), FAILOVER));
 
@@ -128,17 +152,22 @@ class SystemAccountRecoveryTest {
         before.without("gone").without("deleted").stream("kept").consumer = false;
         before.stream("foo").listed = null;
         before.stream("kept").listed = null;
-        PlanInput input = Tenants.input(before.killed("us_1", "us_2", "us_3").leaderless().snapshot());
+        PlanInput input =
+                Tenants.input(before.killed("us_1", "us_2", "us_3").leaderless().snapshot());
 
         Plan without = LostSite.planned(Tenants.result(input, FAILOVER));
         Plan with = LostSite.planned(Tenants.result(input.withEarlierSnapshot(earlier), FAILOVER));
 
         assertThat(with.steps()).isEqualTo(without.steps());
-        assertThat(Lists.without(with.losses(), without.losses())).singleElement().satisfies(loss -> {
-            assertThat(loss.id()).isEqualTo(Tenants.id("gone"));
-            assertThat(loss.impact()).isEqualTo(LossEntry.Impact.SINGLE_LOST);
-        });
-        assertThat(Lists.without(with.consumers(), without.consumers())).extracting(ConsumerLoss::stream).containsExactly("gone", "kept");
+        assertThat(Lists.without(with.losses(), without.losses()))
+                .singleElement()
+                .satisfies(loss -> {
+                    assertThat(loss.id()).isEqualTo(Tenants.id("gone"));
+                    assertThat(loss.impact()).isEqualTo(LossEntry.Impact.SINGLE_LOST);
+                });
+        assertThat(Lists.without(with.consumers(), without.consumers()))
+                .extracting(ConsumerLoss::stream)
+                .containsExactly("gone", "kept");
     }
 
     /** No other server matches the placement of any of these streams. */
@@ -152,11 +181,16 @@ class SystemAccountRecoveryTest {
     }
 
     private static List<String> commands(Plan plan, String stream) {
-        return plan.accounts().get(0).tasks().stream().filter(task -> task.stream().equals(stream)).flatMap(task -> task.commands().stream()).toList();
+        return plan.accounts().get(0).tasks().stream()
+                .filter(task -> task.stream().equals(stream))
+                .flatMap(task -> task.commands().stream())
+                .toList();
     }
 
     private static List<ViolationCause> causes(String version, UnaryOperator<Plan> alteration) {
         PlannedScenario scenario = PlannedScenario.of("recover-tenants", version);
-        return Simulator.prove(scenario.start(), alteration.apply(scenario.plan())).violations().stream().map(Violation::cause).toList();
+        return Simulator.prove(scenario.start(), alteration.apply(scenario.plan())).violations().stream()
+                .map(Violation::cause)
+                .toList();
     }
 }

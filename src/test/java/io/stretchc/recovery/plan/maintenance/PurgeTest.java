@@ -1,10 +1,10 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.recovery.plan.ConsumerLoss;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
@@ -238,7 +238,7 @@ class PurgeTest {
         assertThat(proof.violations()).as("%s", LostSite.ids(plan)).isEmpty();
     }
 
-@Test
+    @Test
     void singleReplicaConsumerThatMayBeResetIsReported() {
         World world = StalePeerFixtures.arbiterWithReplica("2.12.15");
         world.stream("foo").consumerReplicas = 1;

@@ -1,18 +1,19 @@
 package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.stretchc.recovery.steps.Step;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.steps.MoveReplica;
-import java.util.List;
+
 import io.stretchc.cluster.status.World;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.Step;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Which replicas and leaders {@code plan --rebalance} moves. */
 class RebalancePlanTest {
@@ -25,7 +26,8 @@ class RebalancePlanTest {
         Tenants.add(world, "orders", "emea_1", "emea_2", "emea_3");
 
         assertThat(replicaMoves(Tenants.plan(world, REBALANCE)))
-                .containsExactly(new MoveReplica(Tenants.id("orders"), List.of(new ServerName("emea_1")), 0, List.of("unique:us_3")));
+                .containsExactly(new MoveReplica(
+                        Tenants.id("orders"), List.of(new ServerName("emea_1")), 0, List.of("unique:us_3")));
     }
 
     @Test
@@ -33,7 +35,8 @@ class RebalancePlanTest {
         World world = Tenants.healthy(VERSION);
         Tenants.add(world, "local", "emea_1", "emea_2", "emea_3").placement = List.of("dc:2");
 
-        assertThat(Tenants.result(Tenants.input(world.snapshot()), REBALANCE)).isInstanceOf(PlanResult.NothingToDo.class);
+        assertThat(Tenants.result(Tenants.input(world.snapshot()), REBALANCE))
+                .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
@@ -54,14 +57,19 @@ class RebalancePlanTest {
     void leadersSpreadOverThePeersOfStreamsWithCredentials() {
         World world = Tenants.healthy(VERSION).without("foo");
         for (int i = 0; i < 6; i++) {
-            World.Stream stream = i < 3 ? Tenants.add(world, "s" + i, "emea_1", "us_1", "us_2") : Tenants.add(world, "s" + i, "emea_2", "emea_3", "us_3");
+            World.Stream stream = i < 3
+                    ? Tenants.add(world, "s" + i, "emea_1", "us_1", "us_2")
+                    : Tenants.add(world, "s" + i, "emea_2", "emea_3", "us_3");
             stream.account = i < 3 ? "APP" : Tenants.SHOP;
         }
 
         Plan plan = Tenants.plan(world, REBALANCE);
 
         assertThat(replicaMoves(plan)).isEmpty();
-        assertThat(plan.steps()).flatExtracting(step -> step.action().preferredLeaders()).extracting(ServerName::text).containsExactlyInAnyOrder("us_1", "us_2");
+        assertThat(plan.steps())
+                .flatExtracting(step -> step.action().preferredLeaders())
+                .extracting(ServerName::text)
+                .containsExactlyInAnyOrder("us_1", "us_2");
     }
 
     @Test
@@ -69,7 +77,8 @@ class RebalancePlanTest {
         World world = Tenants.healthy(VERSION);
         world.stream("foo").leader = "us_1";
 
-        assertThat(LostSite.ids(Tenants.plan(world, REBALANCE))).containsExactly("census", "lead-APP-foo", "lead-consumers-APP-foo", "verify");
+        assertThat(LostSite.ids(Tenants.plan(world, REBALANCE)))
+                .containsExactly("census", "lead-APP-foo", "lead-consumers-APP-foo", "verify");
     }
 
     @Test
@@ -77,7 +86,8 @@ class RebalancePlanTest {
         World world = Tenants.healthy(VERSION);
         Tenants.add(world, "short", "emea_2", "emea_3").replicas = 3;
 
-        assertThat(LostSite.nothingToDo(Tenants.result(Tenants.input(world.snapshot()), REBALANCE))).contains("`SHOP/short`");
+        assertThat(LostSite.nothingToDo(Tenants.result(Tenants.input(world.snapshot()), REBALANCE)))
+                .contains("`SHOP/short`");
     }
 
     @Test
@@ -86,17 +96,24 @@ class RebalancePlanTest {
         Tenants.add(world, "orders", "emea_1", "emea_2", "emea_3");
         world.server("us_3").limit = 1;
 
-        assertThat(replicaMoves(Tenants.plan(world, REBALANCE))).isNotEmpty().noneMatch(move -> move.tags().contains("unique:us_3"));
+        assertThat(replicaMoves(Tenants.plan(world, REBALANCE)))
+                .isNotEmpty()
+                .noneMatch(move -> move.tags().contains("unique:us_3"));
     }
 
     @Test
     void aRebalanceIsRefusedWhileAServerIsDown() {
         World world = Tenants.crowded(VERSION).killed("us_3");
 
-        LostSite.refusedFor(Refusal.Reason.SURVIVORS_MISSING, Tenants.result(Tenants.input(world.snapshot()), REBALANCE));
+        LostSite.refusedFor(
+                Refusal.Reason.SURVIVORS_MISSING, Tenants.result(Tenants.input(world.snapshot()), REBALANCE));
     }
 
     private static List<MoveReplica> replicaMoves(Plan plan) {
-        return plan.steps().stream().map(Step::action).filter(MoveReplica.class::isInstance).map(MoveReplica.class::cast).toList();
+        return plan.steps().stream()
+                .map(Step::action)
+                .filter(MoveReplica.class::isInstance)
+                .map(MoveReplica.class::cast)
+                .toList();
     }
 }
