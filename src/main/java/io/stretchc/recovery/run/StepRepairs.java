@@ -288,7 +288,9 @@ final class StepRepairs {
 
         @Override
         public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
-            return session.consumerRepairs.finishRecreation(stream, snapshot, session.permanentlyLostServers()).map(StepRepairs.this::request);
+            return session.consumerRepairs
+                    .finishRecreation(stream, snapshot, session.permanentlyLostServers())
+                    .map(StepRepairs.this::request);
         }
     }
 
