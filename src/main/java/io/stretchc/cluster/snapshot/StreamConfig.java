@@ -52,6 +52,11 @@ public record StreamConfig(
         return retention.equals("limits");
     }
 
+    /** Returns whether a message stays only until all consumers have acknowledged it. */
+    public boolean hasInterestRetention() {
+        return retention.equals("interest");
+    }
+
     /** Returns the name of the stream that this one mirrors. */
     public Optional<String> mirror() {
         return parsed().mirror().map(StreamSource::name);

@@ -112,6 +112,7 @@ public final class World {
         public int replicas = 3;
         public List<String> placement = List.of("ha:1");
         public List<String> subjects = List.of("foo.>");
+        public String retention = "limits";
         public String storage = "file";
         public @Nullable Boolean listed = true;
         /** The first sequence of each replica. */
@@ -347,10 +348,10 @@ public final class World {
                 ? ""
                 : ",\"placement\":{\"tags\":[\"" + String.join("\",\"", s.placement) + "\"]}";
         String json = "{\"discard\":\"old\",\"max_msgs_per_subject\":-1" + s.more + ",\"name\":"
-                + new TextNode(name) + placement + ",\"retention\":\"limits\",\"storage\":\"" + s.storage
+                + new TextNode(name) + placement + ",\"retention\":\"" + s.retention + "\",\"storage\":\"" + s.storage
                 + "\",\"subjects\":["
                 + String.join(",", s.subjects.stream().map(t -> "\"" + t + "\"").toList()) + "]}";
-        var config = new StreamConfig(s.replicas, null, s.placement, s.subjects, s.storage, "limits", json);
+        var config = new StreamConfig(s.replicas, null, s.placement, s.subjects, s.storage, s.retention, json);
         var copies = new ArrayList<StreamState.Replica>();
         s.messages.forEach((server, n) -> copies.add(new StreamState.Replica(
                 new ServerName(server),

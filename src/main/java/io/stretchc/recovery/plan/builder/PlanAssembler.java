@@ -270,6 +270,9 @@ final class PlanAssembler {
         }
         warnings.addAll(describeMemoryStreamsLostByRestart());
         warnings.addAll(describeSourcesSkippedByScaleDown());
+        new InterestStreams(context, scenario, projected)
+                .describeMessagesAtRisk()
+                .ifPresent(warnings::add);
         describeDerivedStandbys().ifPresent(warnings::add);
         consumerLosses.describeUnlistedConsumers().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);

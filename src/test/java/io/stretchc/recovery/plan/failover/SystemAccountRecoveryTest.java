@@ -13,9 +13,12 @@ import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanAccount;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
@@ -42,6 +45,21 @@ class SystemAccountRecoveryTest {
                 .containsOnly("APP");
         assertThat(plan.accountsWithoutCredentials()).containsExactly(Tenants.SHOP);
         assertThat(plan.losses()).extracting(LossEntry::id).contains(Tenants.id("free"), Tenants.id("tagged"));
+    }
+
+    @Test
+    void interestStreamsThatGetNewReplicasAreNamedInAWarning() {
+        World world = Tenants.healthy("2.12.15");
+        Tenants.add(world, "refilled", "us_1", "emea_1", "emea_2").retention = "interest";
+        Tenants.add(world, "untouched", "emea_1", "emea_2", "emea_3").retention = "interest";
+        Tenants.add(world, "limited", "us_1", "emea_1", "emea_2");
+        world.killed("us_1", "us_2", "us_3").leaderless();
+
+        PlanResult result = Tenants.result(Tenants.input(world.snapshot()), FAILOVER);
+
+        assertThat(Warnings.only(result, WarningKind.UNCONSUMED_MESSAGES_DISCARDED))
+                .contains("SHOP/refilled")
+                .doesNotContain("untouched", "limited");
     }
 
     @Test
