@@ -88,7 +88,7 @@ class ConsumerRepairsTest {
         startRun(account).recreate(FOO, CONSUMERS).making().make();
 
         Call.Reply reply = startRun(account)
-                .finishRecreation(FOO, World.healthy().snapshot())
+                .finishRecreation(FOO, World.healthy().snapshot(), Set.of())
                 .orElseThrow()
                 .making()
                 .make();
