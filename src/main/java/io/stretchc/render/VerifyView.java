@@ -8,6 +8,8 @@ import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +58,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
                 .filter(finding -> !isAccepted(finding, topology))
                 .toList();
         return new VerifyView(
-                topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0, Set.of());
+                topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0, new LinkedHashSet<>());
     }
 
     public VerifyView withExpected(Set<Finding> violations) {
@@ -176,7 +178,10 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
 
     private String describeExpected() {
         List<Finding> violations = findingsWith(Verdict.BROKEN);
-        long count = violations.stream().collect(Collectors.groupingBy(Finding::invariant)).values().stream()
+        long count = violations.stream()
+                .collect(Collectors.groupingBy(Finding::invariant, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
                 .filter(expected::containsAll)
                 .count();
         return count == 0 ? "" : " (" + count + " expected until failback)";

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The standard {@link EndCheck}: verifies the invariants that the plan's scenario is expected to establish, except for the streams that the plan leaves to their owners. */
+/**
+ * The standard {@link EndCheck}: verifies the invariants that the plan's scenario is expected to establish, except for
+ * the streams that the plan leaves to their owners.
+ */
 public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison comparison) implements EndCheck {
     /** Compares a running server with its compiled configuration; see {@link EndCheck#unlike}. */
     @FunctionalInterface
@@ -54,7 +57,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     public List<String> broken(
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
-        Set<StreamId> unrepaired = findStreamsLeftUnrepaired();
+        Set<StreamId> unrepaired = findStreamsLeftUnrepaired(snapshot);
         snapshot.streams().stream()
                 .filter(this::hasUnavailableOrigin)
                 .map(StreamId::of)
@@ -79,12 +82,18 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     }
 
     /**
-     * Finds the streams that are left to their owners, and the lost ones that no step recreates. Removing the lost peers
-     * can bring those back, empty and with fewer replicas than they are configured to have (2.15.4).
+     * Finds the streams that are left to their owners, and the lost ones that are back although no step recreates them.
+     * Removing the lost peers does that, and can give them fewer replicas than they are configured to have (2.15.4).
      */
-    private Set<StreamId> findStreamsLeftUnrepaired() {
+    private Set<StreamId> findStreamsLeftUnrepaired(ClusterSnapshot snapshot) {
         var streams = new HashSet<StreamId>();
-        plan.losses().stream().filter(loss -> loss.impact().hasNoSurvivor()).forEach(loss -> streams.add(loss.id()));
+        plan.losses().stream()
+                .filter(loss -> loss.impact().hasNoSurvivor())
+                .filter(loss -> loss.id()
+                        .in(snapshot)
+                        .filter(stream -> !stream.now().replicas().isEmpty())
+                        .isPresent())
+                .forEach(loss -> streams.add(loss.id()));
         plan.steps().forEach(step -> streams.remove(step.action().stream()));
         streams.addAll(plan.streamsLeftToOwners().keySet());
         return streams;
