@@ -101,6 +101,29 @@ class ConsumerRepairsTest {
         assertThat(reply.text()).contains("`token`");
     }
 
+    /** The interrupted creation may have assigned the consumer to the lost server (2.10.27). */
+    @Test
+    void aSingleReplicaConsumerIsDeletedAgainWhileItsStreamHasALostPeer() throws QueryFault {
+        var single = new ConsumerState(
+                "billing", true, 1, "{\"durable_name\":\"billing\",\"num_replicas\":1}", List.of(), null);
+        startRun(new ScriptedAccount("{}", ScriptedAccount.ERROR))
+                .recreate(FOO, List.of(single))
+                .making()
+                .make();
+        var account = new ScriptedAccount();
+
+        startRun(account)
+                .finishRecreation(FOO, World.healthy().killed("us_2").snapshot(), Set.of(new ServerName("us_2")))
+                .orElseThrow()
+                .making()
+                .make();
+
+        assertThat(account.requests)
+                .satisfiesExactly(
+                        request -> assertThat(request).contains("CONSUMER.DELETE.foo.billing"),
+                        request -> assertThat(request).contains("CONSUMER.DURABLE.CREATE.foo.billing"));
+    }
+
     @Test
     void nothingIsSentIfTheJournalCannotBeWritten() throws QueryFault {
         var account = new ScriptedAccount();
