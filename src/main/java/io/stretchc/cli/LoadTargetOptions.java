@@ -95,7 +95,9 @@ final class LoadTargetOptions {
         return new Account(name, settings, clusterSettings);
     }
 
-    /** Finds an account in a lab with tenants. The load and the audit are its applications, and have its credentials. */
+    /**
+     * Finds an account in a lab with tenants. The load and the audit are its applications, and have its credentials.
+     */
     private Optional<LabOperator.Account> findTenant(
             Console console, @Nullable ResolvedTopology topology, @Nullable String name) throws CredentialsException {
         return name == null

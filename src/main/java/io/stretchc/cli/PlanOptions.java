@@ -31,8 +31,8 @@ final class PlanOptions {
     @Option(
             names = "--since",
             paramLabel = "FILE",
-            description =
-                    "A snapshot from before the loss. The plan then also names lost streams and consumers that no server lists.")
+            description = "A snapshot from before the loss. The plan then also names lost streams and consumers"
+                    + " that no server lists.")
     @Nullable
     String earlierSnapshotFile;
 

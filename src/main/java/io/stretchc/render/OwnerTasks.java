@@ -7,7 +7,9 @@ import io.stretchc.recovery.plan.PlanAccount;
 import java.util.Comparator;
 import java.util.List;
 
-/** Groups what a plan leaves to the owners of accounts, for the plan in each format and for the end of {@code apply}. */
+/**
+ * Groups what a plan leaves to the owners of accounts, for the plan in each format and for the end of {@code apply}.
+ */
 public final class OwnerTasks {
     static final String HEADING = "Left to account owners";
 

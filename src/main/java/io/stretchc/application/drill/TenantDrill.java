@@ -97,8 +97,8 @@ final class TenantDrill {
                     || readings.stream()
                             .anyMatch(reading -> !reading.lost().isEmpty()
                                     || !reading.unreadable().isEmpty())) {
-                throw new DrillException(
-                        "Streams or consumers do not work before any failure. This machine may be overloaded: lower `--streams` and `--consumers`.");
+                throw new DrillException("Streams or consumers do not work before any failure. This machine may be"
+                        + " overloaded: lower `--streams` and `--consumers`.");
             }
         }
         session.shell()
@@ -228,7 +228,9 @@ final class TenantDrill {
         return sites;
     }
 
-    /** Observes with the system account until every running server has reported, since a missing one looks like a loss. */
+    /**
+     * Observes with the system account until every running server has reported, since a missing one looks like a loss.
+     */
     private ClusterSnapshot observeCompletely(SortedMap<ServerName, SiteName> servers) throws DrillException {
         LabState lab = session.labState();
         ClusterConnectionSettings all = LabAccess.connectionSettingsFor(lab, lab.backbone());

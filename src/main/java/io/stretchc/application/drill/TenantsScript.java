@@ -93,7 +93,9 @@ record TenantsScript() implements DrillScript {
         tenants.checkPlan(TenantReport.Event.FAILED_OVER, session.target());
     }
 
-    /** A plan whose final check fails has run all its steps. That fails the drill, but its other results still count. */
+    /**
+     * A plan whose final check fails has run all its steps. That fails the drill, but its other results still count.
+     */
     private static void continueAfterViolation(DrillSession session, PlanApplication application)
             throws DrillException {
         try {

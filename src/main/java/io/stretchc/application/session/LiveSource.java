@@ -64,8 +64,8 @@ public final class LiveSource implements AutoCloseable {
     }
 
     /**
-     * Surveys the cluster for an assessment of its health. Replicas that differ, and consumers or mirrors beyond the end
-     * of their stream, are normal under load, so these take a second observation. An outage is not prolonged by it.
+     * Surveys the cluster for an assessment of its health. Replicas that differ, and consumers or mirrors beyond the
+     * end of their stream, are normal under load, so these take a second observation. An outage is not prolonged by it.
      */
     public Survey surveyHealth() throws QueryFault, CredentialsException {
         Survey first = survey();

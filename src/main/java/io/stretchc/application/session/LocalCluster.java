@@ -29,7 +29,8 @@ public interface LocalCluster {
     Optional<Path> findAppliedTopology();
 
     /**
-     * Returns the credentials for the system account and the topology's other accounts, but not for a lab's own tenants.
+     * Returns the credentials for the system account and the topology's other accounts, but not for a lab's own
+     * tenants.
      *
      * @param plannedAccounts further accounts, which a pending topology change will create
      */

@@ -52,7 +52,9 @@ public record AccountState(
         /** Its JWT no longer enables JetStream. Servers have stopped its streams, and keep their data. */
         @JsonProperty("jetstream_disabled")
         JETSTREAM_DISABLED,
-        /** Streams are assigned to it, but the servers cannot load it: it expired or was deleted before they started. */
+        /**
+         * Streams are assigned to it, but the servers cannot load it: it expired or was deleted before they started.
+         */
         @JsonProperty("not_loaded")
         NOT_LOADED
     }
@@ -68,7 +70,9 @@ public record AccountState(
         return status == Status.ACTIVE;
     }
 
-    /** Returns whether streams are assigned to servers that do not run them. Others of these accounts are not recorded. */
+    /**
+     * Returns whether streams are assigned to servers that do not run them. Others of these accounts are not recorded.
+     */
     public boolean hasStoppedStreams() {
         return status != Status.ACTIVE && status != Status.EXPIRED;
     }

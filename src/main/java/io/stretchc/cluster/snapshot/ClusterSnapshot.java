@@ -204,8 +204,8 @@ public record ClusterSnapshot(
     }
 
     /**
-     * Returns whether the account of a stream is active, or unknown. Servers keep running the streams of an account that
-     * has expired, but cannot load the account to start a replica.
+     * Returns whether the account of a stream is active, or unknown. Servers keep running the streams of an account
+     * that has expired, but cannot load the account to start a replica.
      */
     public boolean isInActiveAccount(StreamState stream) {
         return account(stream.account()).map(AccountState::isActive).orElse(true);

@@ -73,8 +73,8 @@ final class ReplicaChecks {
     }
 
     /**
-     * Returns the servers whose replica differs from the one that most servers have. Among equally common ones, the most
-     * complete counts as right.
+     * Returns the servers whose replica differs from the one that most servers have. Among equally common ones, the
+     * most complete counts as right.
      */
     static List<ServerName> findDeviatingServers(StreamState stream) {
         List<Replica> replicas = stream.now().replicas().stream()

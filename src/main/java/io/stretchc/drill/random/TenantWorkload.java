@@ -58,7 +58,9 @@ public record TenantWorkload(List<Tenant> tenants, List<TenantStream> streams, L
                 .toList();
     }
 
-    /** The tenants take turns. The first stream of each is an ordinary one, so that mirrors and sources have an origin. */
+    /**
+     * The tenants take turns. The first stream of each is an ordinary one, so that mirrors and sources have an origin.
+     */
     private static List<TenantStream> generateStreams(
             List<Layout> allLayouts, List<Tenant> tenants, int count, SeededChoices choices) {
         var layouts = new SeededDeck<>(choices, "layout", allLayouts);
@@ -114,7 +116,9 @@ public record TenantWorkload(List<Tenant> tenants, List<TenantStream> streams, L
         return consumers;
     }
 
-    /** Returns whether a stream keeps a message until it is consumed. An interest stream without a consumer does not. */
+    /**
+     * Returns whether a stream keeps a message until it is consumed. An interest stream without a consumer does not.
+     */
     public boolean retainsMessages(TenantStream stream) {
         return stream.kind() != Kind.INTEREST
                 || consumers.stream().anyMatch(consumer -> consumer.stream().equals(stream));

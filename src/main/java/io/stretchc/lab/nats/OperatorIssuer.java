@@ -32,8 +32,8 @@ public final class OperatorIssuer {
     private OperatorIssuer() throws GeneralSecurityException, IOException {}
 
     /**
-     * Issues an account for each one that the topology names. Commands get the credentials of those that have JetStream and
-     * a user in the topology.
+     * Issues an account for each one that the topology names. Commands get the credentials of those that have JetStream
+     * and a user in the topology.
      *
      * @param tenants further accounts are added until there are this many, besides the system account
      */

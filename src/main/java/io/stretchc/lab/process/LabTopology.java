@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>TLS is omitted, except for routes whose certificates are on this machine and valid for the lab's addresses.
  *   <li>Gateways are omitted, unless they lead to this machine without TLS, as to the cluster of another lab.
  *   <li>The topology's operator and its resolver, log files and process id files are omitted.
- *   <li>With tenants, the backbone has the lab's {@link LabOperator} instead of its accounts and users, and no gateways.
+ *   <li>With tenants, the backbone has the lab's {@link LabOperator} instead of its accounts and users, and no
+ *       gateways.
  *   <li>MQTT, route authorization, auth callouts and leaf connections to external clusters are omitted.
  *   <li>Leaf nodes that authenticate with an nkey or a creds file use an nkey of the lab.
  * </ul>

@@ -5,7 +5,8 @@ import io.stretchc.platform.json.Stored;
 import java.util.List;
 
 /**
- * What a plan leaves to the owner of an account, because it needs that account's credentials, higher limits or a decision about its data.
+ * What a plan leaves to the owner of an account, because it needs that account's credentials, higher limits or a
+ * decision about its data.
  *
  * @param state the state in which the plan leaves the stream
  * @param reason the cause, in a sentence that does not name the stream
@@ -31,7 +32,9 @@ public record OwnerTask(
         @JsonProperty("stalled")
         STALLED,
 
-        /** It has all its replicas, but its placement, its number of replicas or its leader is not the preferred one. */
+        /**
+         * It has all its replicas, but its placement, its number of replicas or its leader is not the preferred one.
+         */
         @JsonProperty("misplaced")
         MISPLACED
     }

@@ -55,7 +55,9 @@ record LeaderCalls(
                 successorPayload(preferred, stream.members()));
     }
 
-    /** Makes the consumer leaders step down that are not on a preferred server. Empty while all of them are electing. */
+    /**
+     * Makes the consumer leaders step down that are not on a preferred server. Empty while all of them are electing.
+     */
     Optional<Call> transferConsumerLeaders(StreamId stream, List<ServerName> preferred) {
         var requests = new TreeMap<String, String>();
         stream.in(snapshot).stream()

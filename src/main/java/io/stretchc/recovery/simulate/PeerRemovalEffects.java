@@ -40,10 +40,10 @@ record PeerRemovalEffects(World world) {
     }
 
     /**
-     * Returns a stream after the removal of one of its peers. Without a quorum and without a server to take the peer's place, it may never accept another update
-     * (400/10124, 2.10.27), so a plan must not count on one. With no replica left, it gets empty peers in place of the
-     * removed ones, as far as servers match; with a quorum of those, it elects a leader and accepts writes (2.9.10,
-     * 2.10.27). If no server matches, it stays as it is.
+     * Returns a stream after the removal of one of its peers. Without a quorum and without a server to take the peer's
+     * place, it may never accept another update (400/10124, 2.10.27), so a plan must not count on one. With no replica
+     * left, it gets empty peers in place of the removed ones, as far as servers match; with a quorum of those, it
+     * elects a leader and accepts writes (2.9.10, 2.10.27). If no server matches, it stays as it is.
      */
     private StreamGroup streamAfterRemoval(World after, StreamGroup stream, ServerName removed) {
         if (world.generation() == Generation.RESCUE) {

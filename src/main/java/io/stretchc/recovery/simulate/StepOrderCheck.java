@@ -228,8 +228,8 @@ final class StepOrderCheck extends SafetyCheck {
     }
 
     /**
-     * Up to 2.14, whether a stream without a successor drops a removed peer depends on the meta leader. The winner of an
-     * election is random, so a plan that counts on the drop must choose the leader.
+     * Up to 2.14, whether a stream without a successor drops a removed peer depends on the meta leader. The winner of
+     * an election is random, so a plan that counts on the drop must choose the leader.
      */
     private void checkMetaLeaderIsChosen(Action action) {
         if (action.removedMetaPeer() == null

@@ -245,7 +245,8 @@ public abstract class AbstractScenarioPlanner {
             findings.leaveToOwner(
                     stream.id(),
                     OwnerTask.State.MISPLACED,
-                    "Moving a leader needs the account's credentials. Repeat the command until the leader is in its preferred site.",
+                    "Moving a leader needs the account's credentials. Repeat the command until the leader"
+                            + " is in its preferred site.",
                     List.of(new OwnerCommands(context, stream).stepDown()));
         }
     }

@@ -50,7 +50,8 @@ final class CommonWarnings {
             return;
         }
         String unlisted = context.hasSite() && context.input().earlierSnapshot() == null
-                ? " Streams and consumers there that have no surviving replica cannot be listed. To name them, pass a snapshot from before the loss with `--since`."
+                ? " Streams and consumers there that have no surviving replica cannot be listed. To name"
+                        + " them, pass a snapshot from before the loss with `--since`."
                 : "";
         findings.warn(WarningKind.ACCOUNTS_WITHOUT_CREDENTIALS, """
                 No credentials were found for %s [account|accounts] (%s), so this plan changes streams there

@@ -71,13 +71,13 @@ final class EarlierSnapshotLosses {
                     .map(ConsumerState::name)
                     .toList();
             if (!lost.isEmpty() && (current.isPresent() || isLostAndUnlisted(stream))) {
-                losses.add(
-                        new ConsumerLoss(
-                                stream.account(),
-                                stream.name(),
-                                lost,
-                                ConsumerLoss.Outcome.LOST,
-                                "No replica survives, so the consumer is reset to its deliver policy. The earlier snapshot has its position at that time."));
+                losses.add(new ConsumerLoss(
+                        stream.account(),
+                        stream.name(),
+                        lost,
+                        ConsumerLoss.Outcome.LOST,
+                        "No replica survives, so the consumer is reset to its deliver policy. The"
+                                + " earlier snapshot has its position at that time."));
             }
         }
         return losses;

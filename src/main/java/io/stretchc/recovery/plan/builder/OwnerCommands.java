@@ -27,7 +27,8 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
         findings.leaveToOwner(
                 stream.id(),
                 stream.hasQuorum() ? OwnerTask.State.UNDER_REPLICATED : OwnerTask.State.UNAVAILABLE,
-                "Removed servers are still among its peers. Replacing them needs the account's credentials; wait for each new replica.",
+                "Removed servers are still among its peers. Replacing them needs the account's"
+                        + " credentials; wait for each new replica.",
                 commands);
     }
 
@@ -36,7 +37,8 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
         findings.leaveToOwner(
                 stream.id(),
                 OwnerTask.State.UNDER_REPLICATED,
-                "It has fewer peers than replicas. Scaling it down and up adds them, and needs the account's credentials.",
+                "It has fewer peers than replicas. Scaling it down and up adds them, and needs the"
+                        + " account's credentials.",
                 List.of(scale(stream.peers().size()), scale(stream.replicas())));
     }
 

@@ -43,7 +43,8 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
             findings.leaveToOwner(
                     stream.id(),
                     OwnerTask.State.MISPLACED,
-                    "Changing the placement or the number of replicas needs the account's credentials. Wait for each move to end.",
+                    "Changing the placement or the number of replicas needs the account's credentials."
+                            + " Wait for each move to end.",
                     commands);
         }
     }
@@ -54,7 +55,8 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
             findings.leaveToOwner(
                     stream.id(),
                     OwnerTask.State.UNAVAILABLE,
-                    "The account has expired, so servers cannot start new replicas. To include its streams, renew it and create a new plan.",
+                    "The account has expired, so servers cannot start new replicas. To include its"
+                            + " streams, renew it and create a new plan.",
                     List.of());
             if (scenario.recovers() && stream.isDegraded()) {
                 findings.addLoss(LossReport.forPermanentLoss(stream));

@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a planner tells the operator besides the steps: refusals, warnings, the loss report and tasks for account owners. */
+/**
+ * Collects what a planner tells the operator besides the steps: refusals, warnings, the loss report and tasks for
+ * account owners.
+ */
 public final class PlanFindings {
     private final List<Refusal> refusals = new ArrayList<>();
     private final List<PlanWarning> warnings = new ArrayList<>();

@@ -24,7 +24,8 @@ import java.util.TreeSet;
  */
 public final class SiteSpreader {
     private static final String REASON =
-            "All replicas of the stream are in one site, and would be lost with it. Its placement also matches servers of another.";
+            "All replicas of the stream are in one site, and would be lost with it. Its placement also"
+                    + " matches servers of another.";
 
     private final PlacementSearch placements;
     private final StreamMoves moves;

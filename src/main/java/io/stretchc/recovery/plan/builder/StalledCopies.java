@@ -16,7 +16,9 @@ public record StalledCopies(PlanningContext context) {
                 .forEach(stream -> findings.leaveToOwner(
                         stream.id(),
                         OwnerTask.State.STALLED,
-                        "Its origin has lost all replicas, so it may have the only copy of those messages. It skips what a new origin stores up to the old sequence. Back it up, then create it again.",
+                        "Its origin has lost all replicas, so it may have the only copy of those"
+                                + " messages. It skips what a new origin stores up to the old sequence. Back it up,"
+                                + " then create it again.",
                         List.of()));
     }
 

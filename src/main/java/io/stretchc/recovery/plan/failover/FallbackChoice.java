@@ -73,7 +73,8 @@ final class FallbackChoice {
         if (!context.hasCredentialsFor(stream.id())) {
             return waitBecause(
                     stream,
-                    "there are no credentials for its account. Start its servers, or use `stretchc plan --lost` if they are permanently lost.");
+                    "there are no credentials for its account. Start its servers, or use `stretchc plan"
+                            + " --lost` if they are permanently lost.");
         }
         if (deadPeers.isEmpty() && !stream.hasNoSurvivor() && stream.leader() != null) {
             return decideForMissingPeers(stream);

@@ -352,7 +352,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
     }
 
-    /** An arbiter that joins the meta group late becomes a peer of streams that lack one, whatever its tags (2.10.27). */
+    /**
+     * An arbiter that joins the meta group late becomes a peer of streams that lack one, whatever its tags (2.10.27).
+     */
     private void prepareMetaLeader(ServerName leader) {
         List<ServerName> arbiters = ServerModel.names(quorumChoice.standbys());
         if (!arbiters.isEmpty()) {
@@ -362,8 +364,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
         steps.cluster()
                 .moveMetaLeader(List.of(leader), "lead-meta-" + leader)
-                .addWithReason(
-                        "A stream that no server can refill drops its lost peers only if the meta leader has one of its replicas. The commands for its owner depend on that.");
+                .addWithReason("A stream that no server can refill drops its lost peers only if the meta leader"
+                        + " has one of its replicas. The commands for its owner depend on that.");
     }
 
     private List<Condition> requireMetaLeader() {

@@ -205,8 +205,8 @@ final class SystemAccountRecovery {
             int replicas = stream.holders().size() + countNewPeers(stream, gone.size());
             if (countNewPeers(stream, lostPeers(stream).size()) >= quorum && replicas >= quorum) {
                 steps.awaitNewPeers(stream, replicas, isRefilled(stream) ? gone : List.of())
-                        .addWithReason(
-                                "The new replica must have the messages before the next lost peer is replaced, or empty replicas could elect a leader.");
+                        .addWithReason("The new replica must have the messages before the next lost peer is"
+                                + " replaced, or empty replicas could elect a leader.");
             }
         }
     }

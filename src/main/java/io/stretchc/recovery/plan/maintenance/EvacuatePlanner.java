@@ -141,7 +141,8 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         findings.leaveToOwner(
                 stream.id(),
                 OwnerTask.State.UNAVAILABLE,
-                "It rejects writes while the drained servers are stopped, because too few other servers match its placement. Changing that needs the account's credentials.",
+                "It rejects writes while the drained servers are stopped, because too few other servers"
+                        + " match its placement. Changing that needs the account's credentials.",
                 placements.findFallbackTags(stream).map(new OwnerCommands(context, stream)::move).stream()
                         .toList());
     }

@@ -126,7 +126,8 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
         List<String> unsettled = context.streamPaths(stream -> !isSettled(stream));
         if (!unsettled.isEmpty()) {
             remarks.add(Messages.format(
-                    "%s [is|are] left alone until [it is|they are] fully replicated, with all consumers. `stretchc status` shows what is missing.",
+                    "%s [is|are] left alone until [it is|they are] fully replicated, with all consumers."
+                            + " `stretchc status` shows what is missing.",
                     unsettled));
         }
         List<String> confined = settled.stream()
@@ -135,7 +136,8 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
                 .toList();
         if (!confined.isEmpty()) {
             remarks.add(Messages.format(
-                    "%s [stays|stay] in one site: no server of another has enough storage, and tags that tell it apart.",
+                    "%s [stays|stay] in one site: no server of another has enough storage, and tags that"
+                            + " tell it apart.",
                     confined));
         }
         long withoutCredentials = settled.stream()
