@@ -213,10 +213,21 @@ final class FailoverCluster implements AutoCloseable {
             return false;
         }
         if (LOST.contains(meta.path("leader").asText())) {
-            return true;
+            return doSurvivorsCountAllPeers(system);
         }
         request(system, "$JS.API.META.LEADER.STEPDOWN", "");
         return false;
+    }
+
+    /** The leader lists a peer before the group has added it. Three survivors that count five peers keep the quorum. */
+    private static boolean doSurvivorsCountAllPeers(Connection system) throws InterruptedException {
+        for (String server : SURVIVORS) {
+            JsonNode reply = request(system, "$SYS.REQ.SERVER.PING.JSZ", "{\"server_name\":\"" + server + "\"}");
+            if (reply.at("/data/meta_cluster/cluster_size").asInt() != SURVIVORS.size() + LOST.size()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String prepareStream(Connection application, String stream) {
