@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Damages a cluster in operator mode, checks that {@code status} names the damage, and carries out the remedy that it
+ * Damages a cluster in operator mode, checks that {@code status} names the damage, and applies the remedy that it
  * prints. The system property {@code versions} selects other versions of nats-server.
  */
 final class StatusRemediesIT {

@@ -49,7 +49,7 @@ public record AccountState(
         /** It was deleted from the resolver. Servers have stopped its streams, and keep their data. */
         @JsonProperty("deleted")
         DELETED,
-        /** Its JWT no longer enables JetStream. Servers have stopped its streams, and keep their data. */
+        /** Its JWT does not enable JetStream. Servers have stopped its streams, and keep their data. */
         @JsonProperty("jetstream_disabled")
         JETSTREAM_DISABLED,
         /**

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Warns about interest streams that get new replicas. A replica that catches up before its server has the consumers
- * finds no interest, and discards the messages (2.12.15, 2.15.4).
+ * Warns about interest streams that get new replicas, which can lack the unconsumed messages (2.12.15, 2.15.4). The
+ * likely cause is that a replica catches up before its server has the consumers, and so finds no interest.
  */
 record InterestStreams(PlanningContext context, Scenario scenario, ProjectedState projected) {
     Optional<PlanWarning> describeMessagesAtRisk() {

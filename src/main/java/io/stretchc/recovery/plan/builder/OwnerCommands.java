@@ -19,7 +19,7 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
         return edit(tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags), tags, stream.replicas());
     }
 
-    /** Leaves it to the owner to replace peers that are no longer in the meta group. */
+    /** Leaves it to the owner to replace peers that are not members of the meta group. */
     public void leaveStalePeers(PlanFindings findings, List<ServerName> stalePeers) {
         List<String> commands = stalePeers.stream()
                 .map(peer -> CliCommands.forOwner("cluster peer-remove -f", List.of(), stream.name(), peer.text()))

@@ -87,7 +87,7 @@ final class StreamPreconditions {
                 .anyMatch(stream.holders()::contains);
     }
 
-    /** A server that restarts while an account is expired no longer runs its streams. */
+    /** A server that restarts while an account is expired does not start its streams. */
     List<Refusal> checkAccountsAreActive() {
         return refuseForInactiveAccounts(
                 context.streamsOfInactiveAccounts(), "Servers would not start them again after a restart");
