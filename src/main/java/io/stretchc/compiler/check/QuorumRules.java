@@ -15,9 +15,11 @@ import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
+import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -43,6 +45,7 @@ final class QuorumRules implements Rule {
             return;
         }
         checkSuperCluster(topology.backbone(), diagnostics);
+        checkMetaCompaction(topology, diagnostics);
         List<SiteName> sites =
                 topology.source().sites().stream().map(Site::name).toList();
         for (int i = 0; i < sites.size(); i++) {
@@ -107,6 +110,41 @@ final class QuorumRules implements Rule {
 
                     Count the peers of all clusters together when you plan for the loss of a site.""", backbone.name(), others, voters);
         }
+    }
+
+    private static void checkMetaCompaction(ResolvedTopology topology, Diagnostics diagnostics) {
+        ServerVersion version = topology.source().cluster().version();
+        if (version == null || !reliesOnStandIns(topology, version)) {
+            return;
+        }
+        for (String setting : List.of("meta_compact", "meta_compact_size")) {
+            List<ServerName> servers = ServerModel.names(topology.backbone().voters().stream()
+                    .filter(server -> server.extra().block("jetstream").get(setting) != null)
+                    .toList());
+            if (!servers.isEmpty()) {
+                diagnostics.add(
+                        Code.QM108,
+                        Path.ROOT.child("cluster").child("server_version"),
+                        """
+                        A failover on nats-server %s can time out: its stand-ins wait for a Raft snapshot of the meta
+                        group, which `%s` delays on %s.
+
+                        Remove `%s` from `extra.jetstream`.""",
+                        version,
+                        setting,
+                        servers,
+                        setting);
+            }
+        }
+    }
+
+    private static boolean reliesOnStandIns(ResolvedTopology topology, ServerVersion version) {
+        Technique declared = Technique.of(topology.source().cluster().recovery());
+        return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(version)
+                && Objects.requireNonNullElse(declared, Technique.bestOn(version)) == Technique.STAND_INS
+                && topology.source().sites().stream()
+                        .anyMatch(site -> StandbyCoverage.forLossOf(topology.backbone(), site.name(), version)
+                                .needsQuorumRecovery());
     }
 
     private static void checkDeclaredTechnique(Topology source, Diagnostics diagnostics) {

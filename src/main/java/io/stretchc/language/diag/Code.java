@@ -71,6 +71,7 @@ public enum Code {
     QM105(WARNING, "Too few JetStream servers"),
     QM106(WARNING, "Standby server cannot help in a failover"),
     QM107(WARNING, "Meta group spans other clusters"),
+    QM108(WARNING, "Compaction threshold blocks stand-ins"),
     PL101(WARNING, "JetStream server has no unique tag"),
     PL102(WARNING, "Placement disables the unique tag"),
     PL103(ERROR, "Fewer matching servers than replicas"),
