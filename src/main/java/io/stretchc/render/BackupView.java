@@ -8,13 +8,17 @@ import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The results of {@code backup}, sorted by account and stream, and their rendering as text and JSON. */
 public record BackupView(List<StreamResult> results) {
+    private static final int MAX_FAILURES_WITH_OWN_LINES = 5;
+
     public BackupView {
         results = results.stream()
                 .sorted(Comparator.comparing(StreamResult::account).thenComparing(StreamResult::stream))
@@ -69,18 +73,33 @@ public record BackupView(List<StreamResult> results) {
         return caveat.toString();
     }
 
-    /** Renders one line for each stream. */
+    /** Renders one line for each stream. Many streams of an account that failed for the same reason share one. */
     public String renderText() {
+        Map<List<Object>, List<StreamResult>> groups = results.stream()
+                .collect(Collectors.groupingBy(BackupView::groupOf, LinkedHashMap::new, Collectors.toList()));
         var text = new TextLines();
-        for (StreamResult line : results) {
-            String name = Messages.sanitize(line.account()) + "/" + Messages.sanitize(line.stream());
-            if (line.outcome() instanceof Outcome.Failed failed) {
-                text.addLine("%s: NOT BACKED UP: %s", name, Messages.sanitizeSentence(failed.reason()));
+        for (List<StreamResult> group : groups.values()) {
+            if (group.size() > MAX_FAILURES_WITH_OWN_LINES) {
+                StreamResult first = group.get(0);
+                String streams = Messages.formatCount(group.size(), "stream");
+                text.addLine("%s, %s: %s", Messages.sanitize(first.account()), streams, describe(first.outcome()));
             } else {
-                text.addLine("%s: %s", name, describeBackup(line.outcome()));
+                group.forEach(line -> text.addLine(
+                        "%s/%s: %s",
+                        Messages.sanitize(line.account()), Messages.sanitize(line.stream()), describe(line.outcome())));
             }
         }
         return text.toString();
+    }
+
+    private static List<Object> groupOf(StreamResult line) {
+        return List.of(line.account(), line.outcome() instanceof Outcome.Failed failed ? failed : line.stream());
+    }
+
+    private static String describe(Outcome outcome) {
+        return outcome instanceof Outcome.Failed failed
+                ? "NOT BACKED UP: " + Messages.sanitizeSentence(failed.reason())
+                : describeBackup(outcome);
     }
 
     private static String describeBackup(Outcome outcome) {

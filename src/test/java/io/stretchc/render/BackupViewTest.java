@@ -9,6 +9,7 @@ import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
 import io.stretchc.language.topology.ServerVersion;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,19 @@ class BackupViewTest {
                         "messages":3,"first_sequence":1,"last_sequence":4,"consumers":0,\
                         "unreachable_consumers":["reader"],"stream.tar.s2":"abc"}""", """
                         {"account":"APP","stream":"c","outcome":"missing","why":"no leader"}""");
+    }
+
+    @Test
+    void manyStreamsOfAnAccountThatFailedAlikeShareALine() {
+        var results = new ArrayList<BackupView.StreamResult>();
+        for (int i = 0; i < 50; i++) {
+            results.add(new BackupView.StreamResult("SHOP", "s" + i, new Outcome.Failed("no credentials")));
+        }
+        results.add(new BackupView.StreamResult("SHOP", "other", new Outcome.Failed("no leader")));
+
+        assertThat(new BackupView(results).renderText().lines())
+                .containsExactly(
+                        "SHOP/other: NOT BACKED UP: no leader", "SHOP, 50 streams: NOT BACKED UP: no credentials");
     }
 
     private static BackupManifest manifest(List<String> unreachableConsumers) {
