@@ -118,6 +118,12 @@ public final class TenantChecks {
                         .map(TenantStream::path));
         check(
                 step,
+                "Streams accept writes, but the positions of their consumers cannot be read",
+                positions.unreadable().stream()
+                        .filter(consumer -> !probe.unavailable().containsKey(consumer.stream()))
+                        .map(TenantConsumer::path));
+        check(
+                step,
                 "Streams are unavailable that the plan did not name",
                 unexpected.stream().map(TenantStream::path));
         check(
