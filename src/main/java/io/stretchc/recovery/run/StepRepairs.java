@@ -15,6 +15,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
+import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.Step;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
 final class StepRepairs {
     /** How long a step keeps triggering elections. Each term that the lost peers had reached takes some seconds. */
     private static final Duration REELECTION_PERIOD = Duration.ofMinutes(10);
+
+    private static final int MAX_RESTARTS = 5;
 
     private final ApplySession session;
     private final Step step;
@@ -110,11 +113,15 @@ final class StepRepairs {
                 .anyMatch(server -> server.peer().equals(peer.peer()));
     }
 
-    /** Restarts, once per run, a server that is reachable but does not join the meta group. */
+    /**
+     * Restarts a server that is reachable but does not join the meta group. The fault can recur after a restart
+     * (2.10.27), so that is repeated if the meta leader has still not heard from the server. One that it has heard from
+     * may only be slow to catch up.
+     */
     private final class RestartServerRule implements RepairRule {
         private final RestartServer restart;
         private final boolean wasBegunByEarlierRun = session.progress.hasRepair(step.id(), RepairKind.RESTART_SERVER);
-        private boolean hasRestarted;
+        private int restarts;
 
         RestartServerRule(RestartServer restart) {
             this.restart = restart;
@@ -127,8 +134,14 @@ final class StepRepairs {
 
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
-            boolean isStuck = !hasRestarted && snapshot.server(restart.server()).isPresent() && hasNotJoined(snapshot);
+            boolean mayRestart = restarts == 0 || (restarts < MAX_RESTARTS && isUnknownToMetaLeader(snapshot));
+            boolean isStuck = mayRestart && snapshot.server(restart.server()).isPresent() && hasNotJoined(snapshot);
             return isStuck ? restartRequest(snapshot) : Optional.empty();
+        }
+
+        private boolean isUnknownToMetaLeader(ClusterSnapshot snapshot) {
+            return snapshot.meta().now().leader() != null
+                    && !Peer.of(restart.server()).isListedByMetaLeader(snapshot);
         }
 
         private boolean hasNotJoined(ClusterSnapshot snapshot) {
@@ -145,7 +158,7 @@ final class StepRepairs {
         @Override
         public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
             boolean isLeftDown = wasBegunByEarlierRun
-                    && !hasRestarted
+                    && restarts == 0
                     && !stepHasCalled.getAsBoolean()
                     && snapshot.server(restart.server()).isEmpty();
             return isLeftDown ? restartRequest(snapshot) : Optional.empty();
@@ -153,14 +166,13 @@ final class StepRepairs {
 
         @Override
         public void beforeCall() {
-            hasRestarted = true;
+            restarts++;
         }
 
         private Optional<Request> restartRequest(ClusterSnapshot snapshot) {
             Call call = session.actionCalls(snapshot).driverCalls().restart(restart);
-            // A driver's call is normally the last of its step, but the restart of another arbiter may follow.
-            return Optional.of(
-                    request(awaitsFirstMetaLeader() ? new Call(call.detail(), policy().delay(), call.making()) : call));
+            // A driver's call is normally the last of its step, but another restart may follow this one.
+            return Optional.of(request(new Call(call.detail(), policy().delay(), call.making())));
         }
     }
 

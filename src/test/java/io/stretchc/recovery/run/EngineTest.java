@@ -676,6 +676,26 @@ class EngineTest {
     }
 
     @Test
+    void aRestartIsRepeatedWhileTheMetaLeaderHasNotHeardFromTheServer() throws Exception {
+        var run = SimulatedRun.of("readmit", "2.10.27");
+        run.runUntil("lead-meta-emea_2");
+        int earlierRestarts = run.cluster().completedRestarts;
+        run.cluster().snapshotFilter = snapshot -> {
+            List<Member> members = snapshot.meta().members().stream()
+                    .filter(peer ->
+                            !peer.is(new ServerName("us_1")) || run.cluster().completedRestarts >= earlierRestarts + 3)
+                    .toList();
+            var meta = new MetaGroup(
+                    snapshot.meta().size(), members, snapshot.meta().now());
+            return snapshot.with(snapshot.servers(), meta, snapshot.streams());
+        };
+
+        run.runToEnd();
+
+        assertThat(run.cluster().completedRestarts).isEqualTo(earlierRestarts + 3);
+    }
+
+    @Test
     void replicasThatMakeProgressAreAwaitedBeyondTheTimeout() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
         run.runUntil("move-APP-foo");
