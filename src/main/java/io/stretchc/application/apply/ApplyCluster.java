@@ -7,6 +7,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.MetaBacklog;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.ServerPingMonitor;
@@ -146,6 +147,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
                         .filter(s -> s.now().replicas().isEmpty())
                         .toList(),
                 unlisted);
+    }
+
+    @Override
+    public long metaBacklog(ServerState server) throws QueryFault {
+        return MetaBacklog.read(systemConnection(), server, POLLING_TIMEOUTS.request());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.stretchc.language.diag.FailureReason;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,14 @@ public final class ApplyFailure extends StretchcException {
 
     public ApplyFailure(Kind kind, Reason reason, String message) {
         super(kind, reason, message);
+    }
+
+    boolean hasReason(Reason reason) {
+        return failureReason().equals(Optional.of(reason));
+    }
+
+    ApplyFailure withMessage(String message) {
+        return new ApplyFailure(kind(), (Reason) failureReason().orElseThrow(), message);
     }
 
     /** The plan must not continue in the present state of the cluster. */

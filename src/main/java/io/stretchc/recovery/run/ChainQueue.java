@@ -111,6 +111,11 @@ final class ChainQueue {
         return Optional.of(next);
     }
 
+    /** Returns whether a chain is waiting that may be delayed, because its streams accept writes without it. */
+    boolean hasDeferrableNext(ClusterSnapshot snapshot) {
+        return !waiting.isEmpty() && !Chain.assess(waiting.getFirst(), snapshot).restoresWrites();
+    }
+
     private boolean fitsMoveLimits(Chain next, List<Chain> running) {
         long bytes = running.stream().mapToLong(Chain::availableBytes).sum() + next.availableBytes();
         return running.size() < setup.maxConcurrentMoves() && bytes <= setup.maxMovingBytes();

@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
@@ -50,6 +51,11 @@ public interface Cluster {
      * @param unseen one sentence for each account whose streams could not be listed, with the reason
      */
     record Unheld(List<StreamState> streams, List<String> unseen) {}
+
+    /** Returns how many committed changes a server has yet to apply to its view of the meta group; 0 if unknown. */
+    default long metaBacklog(ServerState server) throws QueryFault {
+        return 0;
+    }
 
     /** Describes another run of {@code apply} that holds the cluster lock; empty if there is none. */
     default Optional<String> otherRun() throws QueryFault {

@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import java.time.Duration;
@@ -21,6 +22,9 @@ final class ClusterPoller {
 
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(300);
+
+    /** About what an idle meta leader applies in a second. */
+    private static final long MAX_META_BACKLOG = 32;
 
     private final ApplySession session;
     private final ElapsedTimer sinceSnapshot;
@@ -64,7 +68,7 @@ final class ClusterPoller {
             } catch (QueryFault e) {
                 recordActivity();
                 stopUnlessTransient(e);
-                session.listener().say("  " + Messages.toOneLine(e.getMessage()) + " Retrying.");
+                session.say("  " + Messages.toOneLine(e.getMessage()) + " Retrying.");
                 sleep(RECONNECT_INTERVAL);
             }
         }
@@ -95,6 +99,22 @@ final class ClusterPoller {
                     ApplyFailure.Kind.STOPPED,
                     Reason.QUERY_FAILED,
                     fault.getMessage() + "\n\nThe plan is partly applied. Run this command again to resume.");
+        }
+    }
+
+    /**
+     * Returns whether the meta leader is too far behind for further moves. A moving stream or consumer repeats its
+     * proposal twice a second until that is applied, so a backlog feeds itself (2.10.27).
+     */
+    boolean isMetaLeaderOverloaded(ClusterSnapshot snapshot) {
+        Optional<ServerState> leader =
+                Optional.ofNullable(snapshot.meta().now().leader()).flatMap(snapshot::server);
+        try {
+            return leader.isPresent() && session.setup.cluster().metaBacklog(leader.get()) > MAX_META_BACKLOG;
+        } catch (QueryFault e) {
+            return true; // The next snapshot reconnects, or ends the run.
+        } finally {
+            recordActivity();
         }
     }
 

@@ -65,12 +65,18 @@ public final class Engine {
     /** How often the operator is told what the run is waiting for. */
     static final Duration WAIT_REPORT_INTERVAL = Duration.ofSeconds(2);
 
+    /** If more chains than this time out, the cause is probably not in their streams, and no others should start. */
+    private static final int MAX_TIMED_OUT_CHAINS = 3;
+
     private final Setup setup;
     private final ApplySession session;
     private final SplitBrainGuard splitBrainGuard;
     private final ClusterPoller poller;
     /** The chains of the current group that have started and are not done. */
     private final List<StepChain> running = new ArrayList<>();
+
+    /** The failures of the chains that have timed out. The first ends the run once the others of its group are done. */
+    private final List<ApplyFailure> timeouts = new ArrayList<>();
 
     private final PlanRepairs planRepairs;
     private Duration pollingOverhead = Duration.ZERO;
@@ -260,6 +266,9 @@ public final class Engine {
                     .filter(StepChain::isDone)
                     .forEach(chain ->
                             overhead.recordEnd(chain, sinceGroupStart.elapsed().toNanos()));
+            if (running.isEmpty() && !timeouts.isEmpty()) {
+                throw timeouts.get(0);
+            }
             if (running.isEmpty()) {
                 pollingOverhead = pollingOverhead.plusNanos(overhead.overheadNanos());
                 return;
@@ -286,15 +295,36 @@ public final class Engine {
     private List<StepChain> advanceChains(ChainQueue waiting, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
         List<StepChain> alreadyRunning = List.copyOf(running);
-        var advanced = new ArrayList<>(startChains(waiting, snapshot));
+        boolean mustWait =
+                !running.isEmpty() && waiting.hasDeferrableNext(snapshot) && poller.isMetaLeaderOverloaded(snapshot);
+        var advanced = new ArrayList<StepChain>(mustWait ? List.of() : startChains(waiting, snapshot));
         for (StepChain chain : alreadyRunning) {
-            if (chain.advance(snapshot, poller.previous())) {
+            if (advance(chain, snapshot)) {
                 advanced.add(chain);
             }
         }
         running.removeIf(StepChain::isDone);
-        advanced.addAll(startChains(waiting, snapshot));
+        if (!mustWait || running.isEmpty()) {
+            advanced.addAll(startChains(waiting, snapshot));
+        }
         return advanced;
+    }
+
+    /** Advances a running chain. One that times out is set aside, so that it does not stop other streams. */
+    private boolean advance(StepChain chain, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
+        try {
+            return chain.advance(snapshot, poller.previous());
+        } catch (ApplyFailure e) {
+            if (!e.hasReason(ApplyFailure.Reason.STEP_TIMED_OUT)) {
+                throw e;
+            }
+            running.remove(chain);
+            timeouts.add(e);
+            if (timeouts.size() > MAX_TIMED_OUT_CHAINS) {
+                throw timeouts.get(0);
+            }
+            return false;
+        }
     }
 
     /** Starts the waiting chains that fit into the limits, and returns them. */

@@ -107,6 +107,9 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** Responds to a request, given its subject and payload, in place of the model; empty leaves it to the model. */
     BiFunction<String, String, Optional<String>> intercept = (subject, payload) -> Optional.empty();
 
+    /** The number of entries that the meta leader has yet to apply. */
+    long metaBacklog;
+
     /** Further streams of {@code APP} that have no replica, and that only a meta leader lists. */
     List<String> streamsWithoutReplica = List.of();
 
@@ -741,6 +744,11 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     // JetStream API
+
+    @Override
+    public long metaBacklog(ServerState server) {
+        return metaBacklog;
+    }
 
     @Override
     public ClusterQuery system() {
