@@ -121,6 +121,8 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case LOST -> row(loss, Severity.TOTAL_LOSS, "position", "reset to the deliver policy");
             case GOES_BACK -> row(loss, Severity.PARTIAL_LOSS, "acks since the backup", "restored from backup");
             case KEPT -> row(loss, Severity.PARTIAL_LOSS, "recent acks", "quorum lost");
+            case MAY_SKIP ->
+                row(loss, Severity.PARTIAL_LOSS, "unconsumed messages", "new replica of an interest stream");
             case WAITS -> row(loss, Severity.UNAVAILABLE, "none if its servers rejoin", "no delivery until then");
         };
     }

@@ -160,7 +160,7 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
         return new GroupVariables<>(
                 group.firstNumber(),
                 group.numberRange(),
-                formatName.apply(group.title()),
+                formatName.apply(view.plan().withAccountNames(group.title())),
                 risk,
                 riskLabel,
                 view.plan().isPointOfNoReturn(group.steps().get(0)),
@@ -196,6 +196,9 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
     }
 
     private List<S> formatAll(List<String> sentences) {
-        return sentences.stream().map(formatSentence).toList();
+        return sentences.stream()
+                .map(view.plan()::withAccountNames)
+                .map(formatSentence)
+                .toList();
     }
 }

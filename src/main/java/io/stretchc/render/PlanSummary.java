@@ -49,7 +49,8 @@ public final class PlanSummary {
         for (int i = 0; i < steps.size(); i++) {
             if (plan.isPointOfNoReturn(steps.get(i))) {
                 return count + ". The first irreversible one is step " + (i + 1) + ": "
-                        + Messages.escapeControls(steps.get(i).action().title()) + ".";
+                        + Messages.escapeControls(
+                                plan.withAccountNames(steps.get(i).action().title())) + ".";
             }
         }
         return count + ", none irreversible.";

@@ -105,7 +105,7 @@ public record TextPlan(Screen screen, TextLines text) {
     private void addWarnings(Plan plan) {
         if (!plan.warnings().isEmpty()) {
             text.add("\nWarnings\n");
-            plan.warnings().forEach(warning -> addParagraph("  - ", "    ", warning));
+            plan.warnings().forEach(warning -> addParagraph("  - ", "    ", plan.withAccountNames(warning)));
         }
     }
 
@@ -161,7 +161,7 @@ public record TextPlan(Screen screen, TextLines text) {
             text.add(INDENT + "---- " + PlanDescriptions.POINT_OF_NO_RETURN + " ----\n");
         }
         String progress = RunProgress.describe(steps, view);
-        String title = Messages.escapeControls(group.title());
+        String title = Messages.escapeControls(view.plan().withAccountNames(group.title()));
         if (RunProgress.combinedState(steps, view) == StepState.SKIPPED) {
             // Scripts read `done` in the brackets as "nothing is left to do", so the skip goes before the title.
             title = progress.toUpperCase(Locale.ROOT) + ": " + title;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * An entry of the loss report: consumers of one stream whose position is at risk.
+ * An entry of the loss report: consumers of one stream whose position or unconsumed messages are at risk.
  *
  * @param reason the explanation, in sentences
  */
@@ -26,6 +26,9 @@ public record ConsumerLoss(
         /** A surviving replica has the position and moves with the stream. */
         @JsonProperty("kept")
         KEPT,
+        /** It keeps its position, but can skip messages that a new replica of its interest stream has discarded. */
+        @JsonProperty("may_skip")
+        MAY_SKIP,
         /** The consumer keeps its position, but delivers nothing until its servers are back. */
         @JsonProperty("waits")
         WAITS

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -16,6 +17,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,9 @@ public record Plan(
         @JsonProperty("accounts") @Stored(optional = true) List<PlanAccount> accounts) {
 
     private static final int SHORT_ID_LENGTH = 12;
+
+    /** The public key in {@code ACCOUNT/STREAM}. */
+    private static final Pattern ACCOUNT_KEY_OF_STREAM = Pattern.compile("(?<![\\w/.-])A[A-Z2-7]{55}(?=/)");
 
     /** Creates a plan that has the credentials of all accounts. */
     public Plan(
@@ -145,6 +151,24 @@ public record Plan(
                     .forEach(task -> states.putIfAbsent(new StreamId(account.id(), task.stream()), task.state()));
         }
         return states;
+    }
+
+    /** Returns the interest streams that get new replicas, which can discard unconsumed messages. */
+    public List<StreamId> streamsWithUnconsumedMessagesAtRisk() {
+        return consumers.stream()
+                .filter(loss -> loss.outcome() == ConsumerLoss.Outcome.MAY_SKIP)
+                .map(loss -> new StreamId(loss.account(), loss.stream()))
+                .toList();
+    }
+
+    /**
+     * Shows the streams in a text for the operator as {@link #displayName} does. Subjects, step ids and directories keep
+     * the ids of their accounts.
+     */
+    public String withAccountNames(String text) {
+        return ACCOUNT_KEY_OF_STREAM
+                .matcher(text)
+                .replaceAll(key -> Matcher.quoteReplacement(Messages.sanitize(accountName(key.group()))));
     }
 
     /** Returns {@code ACCOUNT/STREAM} with the name of the account in place of its id. It is not escaped. */

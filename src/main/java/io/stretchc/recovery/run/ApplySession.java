@@ -86,8 +86,14 @@ final class ApplySession {
         return setup.clock();
     }
 
-    ProgressListener listener() {
-        return setup.listener();
+    /** Prints a line for the operator. */
+    void say(String line) {
+        setup.listener().say(plan().withAccountNames(line));
+    }
+
+    /** Tells the operator what the run waits for. */
+    void reportWait(String what) {
+        setup.listener().waits(plan().withAccountNames(what));
     }
 
     /**
@@ -232,13 +238,13 @@ final class ApplySession {
     }
 
     private void printAndClear(SortedMap<Integer, String> lines) {
-        lines.values().forEach(listener()::say);
+        lines.values().forEach(this::say);
         lines.clear();
     }
 
     /** Writes a note about a step to the journal, and prints it. */
     void note(Step step, String text) throws RecorderFault {
         write(new Entry.Note(clock().now(), step.id(), text));
-        listener().say("  " + text);
+        say("  " + text);
     }
 }

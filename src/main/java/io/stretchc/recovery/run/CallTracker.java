@@ -162,7 +162,7 @@ final class CallTracker {
         permanentFailures = 0;
         scheduleNextAttempt(createsStream() ? STREAM_LISTING_DELAY : call.retryInterval());
         if (usesDriver()) {
-            reply.text().lines().forEach(line -> session.listener().say("  " + line));
+            reply.text().lines().forEach(line -> session.say("  " + line));
         }
     }
 

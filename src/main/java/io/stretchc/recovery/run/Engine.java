@@ -212,6 +212,8 @@ public final class Engine {
                 planRepairs.repeatUndoneRemovals();
                 runGroup(group);
             }
+        } catch (ApplyFailure e) {
+            throw e.withMessage(setup.plan().withAccountNames(e.getMessage()));
         } finally {
             session.flushReports();
         }
@@ -275,7 +277,7 @@ public final class Engine {
             }
             if (sinceWaitReport.exceeds(WAIT_REPORT_INTERVAL)) {
                 sinceWaitReport.restart();
-                session.listener().waits(running.get(0).currentStep().describeWait(snapshot));
+                session.reportWait(running.get(0).currentStep().describeWait(snapshot));
             }
             pollInterval = advanced.isEmpty() ? increase(pollInterval) : INITIAL_POLL_INTERVAL;
             idleTime = sleepUntilReply(pollInterval);
@@ -286,9 +288,7 @@ public final class Engine {
         if (writeAvailability == null) {
             writeAvailability = new WriteAvailability(setup.plan(), session.progress, snapshot);
         }
-        writeAvailability
-                .detectRecovery(snapshot)
-                .ifPresent(recovery -> session.listener().say(recovery.describe()));
+        writeAvailability.detectRecovery(snapshot).ifPresent(recovery -> session.say(recovery.describe()));
     }
 
     /** Advances every chain once, and returns those that made progress. If none runs afterwards, none is waiting. */

@@ -109,9 +109,8 @@ final class PlanRepairs {
             watchdog.check(snapshot, runner.status());
             if (sinceWaitReport.exceeds(Engine.WAIT_REPORT_INTERVAL)) {
                 sinceWaitReport.restart();
-                session.listener()
-                        .waits(watchdog.describeWait(snapshot, runner.status()) + " ("
-                                + watchdog.describeTimeLeft(runner.status()) + ")");
+                session.reportWait(watchdog.describeWait(snapshot, runner.status()) + " ("
+                        + watchdog.describeTimeLeft(runner.status()) + ")");
             }
             poller.sleep(REMOVAL_POLL_INTERVAL);
             snapshot = poller.observe();
