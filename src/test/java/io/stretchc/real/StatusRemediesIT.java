@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,8 +23,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -152,6 +156,50 @@ final class StatusRemediesIT {
                     .hasSize(3)
                     .allMatch(rebuilt -> rebuilt.messages() == 5);
         }
+    }
+
+    /** From 2.15 on, a stream with two replicas moves its consumers only after the new replica has caught up. */
+    @Tag("long")
+    @Test
+    void interestReplicaThatDiscardedItsMessagesIsNamedUntilItIsCopiedAgain() throws Exception {
+        try (var cluster = new TenantCluster("2.15.4", home)) {
+            cluster.push("SHOP", Map.of());
+            cluster.runAs("SHOP", "nats stream add JOBS --subjects JOBS --retention interest --replicas 2 --defaults");
+            cluster.runAs("SHOP", "nats consumer add JOBS worker --pull --defaults");
+            for (int i = 1; i <= 3; i++) {
+                cluster.request("SHOP", "JOBS", "value-" + i);
+            }
+            String follower = cluster.request("SHOP", "$JS.API.STREAM.INFO.JOBS", "")
+                    .at("/cluster/replicas/0/name")
+                    .asText();
+            cluster.request(
+                    "SYS",
+                    "$JS.API.ACCOUNT.STREAM.MOVE." + cluster.id("SHOP") + ".JOBS",
+                    "{\"server\":\"" + follower + "\"}");
+            await().until(() -> !observeOnlyStream(cluster).hasMember(new ServerName(follower)));
+
+            String remedy =
+                    awaitTrouble(cluster, "copies_differ").at("/next/0/text").asText();
+            List<String> commands = Pattern.compile("`(nats stream edit [^`]+)`")
+                    .matcher(remedy)
+                    .results()
+                    .map(command -> command.group(1))
+                    .toList();
+            assertThat(commands).as(remedy).hasSize(2);
+            cluster.runAs("SHOP", commands.get(0));
+            await().until(() -> observeOnlyStream(cluster).members().size() == 1);
+            cluster.runAs("SHOP", commands.get(1));
+
+            await().untilAsserted(
+                            () -> assertThat(observeOnlyStream(cluster).now().replicas())
+                                    .hasSize(2)
+                                    .allMatch(replica -> replica.messages() == 3));
+            awaitHealthy(cluster);
+        }
+    }
+
+    private static StreamState observeOnlyStream(TenantCluster cluster) throws IOException {
+        return cluster.stretchc("observe").snapshot().streams().get(0);
     }
 
     @Tag("long")

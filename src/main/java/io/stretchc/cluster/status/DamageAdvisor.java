@@ -3,6 +3,7 @@ package io.stretchc.cluster.status;
 import static io.stretchc.cluster.status.DisplayedArgument.quote;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -46,6 +47,9 @@ record DamageAdvisor(StatusInputs inputs) {
 
     /** This needs neither a spare server, nor credentials for the account, nor another replica tier. */
     private Optional<NextStep> rebuildReplica(StreamState stream) {
+        if (!IncompleteReplicas.in(stream).isEmpty()) {
+            return Optional.of(copyAgain(stream));
+        }
         List<ServerName> deviating = ReplicaChecks.findDeviatingServers(stream);
         if (deviating.isEmpty()) {
             return Optional.empty();
@@ -57,6 +61,33 @@ record DamageAdvisor(StatusInputs inputs) {
         return Optional.of(NextStep.manual(Messages.format("""
             Rebuild the replica of %s on `%s`, which differs from the most common one: stop that server%s, and start
             it again. It then copies the stream from the leader.""", pathOf(stream), deviating.get(0), discard)));
+    }
+
+    /**
+     * Restarting an {@linkplain IncompleteReplicas incomplete replica} replays the same Raft log. A stream that grows from
+     * one replica has a new log, and sends its messages as a snapshot.
+     */
+    private NextStep copyAgain(StreamState stream) {
+        String name = quote(stream.name());
+        ServerName leader = stream.now().leader();
+        if (IncompleteReplicas.in(stream).contains(leader)) {
+            String text = Messages.format("""
+                    The leader of %s on `%s` lacks unconsumed messages that another replica has. Pause its consumers, and
+                    repeat this until `stretchc status` shows another step.""", pathOf(stream), leader);
+            return asOwner(stream, text, "nats stream cluster step-down -f " + name);
+        }
+        return NextStep.manual(Messages.format(
+                """
+                The replicas of %s on %s lack unconsumed messages, and must be copied from the leader again. %s `nats
+                stream edit -f --replicas=1 %s`. Once `nats stream info %s` shows no other replica, run `nats stream edit
+                -f --replicas=%s %s`.""",
+                pathOf(stream),
+                IncompleteReplicas.in(stream),
+                describeWhoRuns(stream),
+                name,
+                name,
+                stream.config().replicas(),
+                name));
     }
 
     private Optional<NextStep> deleteLostConsumer(StreamState stream) {
@@ -117,11 +148,14 @@ record DamageAdvisor(StatusInputs inputs) {
     }
 
     private NextStep asOwner(StreamState stream, String text, String command) {
+        return NextStep.run(NextStep.Kind.MANUAL, text + " " + describeWhoRuns(stream), command);
+    }
+
+    private String describeWhoRuns(StreamState stream) {
         String account = Messages.quote(inputs.context().snapshot().accountName(stream.account()));
-        String who = lacksCredentials(stream)
+        return lacksCredentials(stream)
                 ? "Ask the owner of account " + account + " to run:"
                 : "As a user of account " + account + ", run:";
-        return NextStep.run(NextStep.Kind.MANUAL, text + " " + who, command);
     }
 
     private String pathOf(StreamState stream) {

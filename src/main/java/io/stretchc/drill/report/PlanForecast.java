@@ -26,6 +26,11 @@ public record PlanForecast(
                 plans.get(plans.size() - 1).streamsLeftToOwners());
     }
 
+    /** Returns whether the loss report says that new replicas of an interest stream can discard its messages. */
+    public boolean namesUnconsumedMessages(TenantStream stream) {
+        return consumerLossesOf(stream).anyMatch(loss -> loss.outcome() == ConsumerLoss.Outcome.MAY_SKIP);
+    }
+
     /** Returns whether the loss report covers a message: the stream is at risk, and its best replica ended earlier. */
     public boolean namesMessage(TenantStream stream, long sequence) {
         return lossesOf(stream).anyMatch(loss -> !loss.impact().keepsAllMessages() && sequence > loss.lastSequence());
@@ -34,11 +39,9 @@ public record PlanForecast(
     /** Returns whether the loss report says that a consumer loses its position, by itself or with its stream. */
     public boolean namesPosition(TenantConsumer consumer) {
         return namesAsLost(consumer.stream())
-                || consumers.stream()
+                || consumerLossesOf(consumer.stream())
                         .filter(loss -> loss.outcome() == ConsumerLoss.Outcome.LOST
                                 || loss.outcome() == ConsumerLoss.Outcome.GOES_BACK)
-                        .filter(loss -> new StreamId(loss.account(), loss.stream())
-                                .equals(consumer.stream().id()))
                         .anyMatch(loss -> loss.consumers().contains(consumer.name()));
     }
 
@@ -55,6 +58,10 @@ public record PlanForecast(
     public boolean leavesReplicasToOwner(TenantStream stream) {
         OwnerTask.State state = leftToOwners.get(stream.id());
         return state != null && state != OwnerTask.State.STALLED;
+    }
+
+    private Stream<ConsumerLoss> consumerLossesOf(TenantStream stream) {
+        return consumers.stream().filter(loss -> new StreamId(loss.account(), loss.stream()).equals(stream.id()));
     }
 
     private Stream<LossEntry> lossesOf(TenantStream stream) {

@@ -75,7 +75,8 @@ public final class TenantChecks {
         forecasts.add(forecast);
         List<Acknowledged> unnamedMessages = messages.lost().stream()
                 .filter(message -> forecastsAfter(message.earlierPlans())
-                        .noneMatch(f -> f.namesMessage(message.stream(), message.sequence())))
+                        .noneMatch(f -> f.namesMessage(message.stream(), message.sequence())
+                                || f.namesUnconsumedMessages(message.stream())))
                 .toList();
         List<TenantConsumer> unnamedPositions = positions.lost().stream()
                 .filter(consumer -> forecastsAfter(plansBeforeLoss).noneMatch(f -> f.namesPosition(consumer)))

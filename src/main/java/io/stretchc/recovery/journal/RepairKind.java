@@ -28,6 +28,9 @@ public enum RepairKind {
     /** Deletes and creates a consumer whose only replica is permanently lost. */
     @JsonProperty("recreate_consumer")
     RECREATE_CONSUMER,
+    /** Moves a replica of an interest stream that lacks unconsumed messages to another server. */
+    @JsonProperty("replace_incomplete_replica")
+    REPLACE_INCOMPLETE_REPLICA,
     /** Cancels an earlier stream move that leads to lost servers. */
     @JsonProperty("cancel_move")
     CANCEL_MOVE,

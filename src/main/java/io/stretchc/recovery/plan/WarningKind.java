@@ -13,8 +13,7 @@ public enum WarningKind {
     MEMORY_STREAM_LOST,
     /** A stream can miss messages of its sources while it is scaled to one replica. */
     SOURCED_MESSAGES_SKIPPED,
-    /** A new replica of an interest stream can discard the messages that no consumer has acknowledged. */
-    UNCONSUMED_MESSAGES_DISCARDED,
+
     /** A stream whose sources change can store messages a second time. */
     SOURCED_MESSAGES_REPEATED,
     /** A stream no longer takes all of its former subjects. */

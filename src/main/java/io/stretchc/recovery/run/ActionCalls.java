@@ -9,6 +9,8 @@ import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -53,12 +55,14 @@ import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Maps each action to the call that performs it, given the latest snapshot and the nats-server version. The result is
@@ -313,8 +317,7 @@ record ActionCalls(
     public Optional<Call> moveReplica(MoveReplica action) {
         return action.stream()
                 .in(snapshot)
-                .flatMap(state ->
-                        action.sources().stream().filter(state::hasMember).findFirst())
+                .flatMap(state -> chooseSource(state, action.sources()))
                 .map(action::payload)
                 .map(payload -> new Call(action.subject() + " " + payload, REPLICA_MOVE_RETRY_INTERVAL, () -> {
                     Response response = api().request(SYSTEM_ACCOUNT, action.subject(), payload);
@@ -323,6 +326,24 @@ record ActionCalls(
                             || response.hasError(ErrorCode.PEER_NOT_MEMBER);
                     return mayBeMoving ? response.toToleratedReply() : response.toReply();
                 }));
+    }
+
+    /**
+     * An incomplete replica leaves first. A leader leaves last, because it could hand over to the new replica, which may
+     * be incomplete too.
+     */
+    private static Optional<ServerName> chooseSource(StreamState stream, List<ServerName> sources) {
+        List<ServerName> incomplete = IncompleteReplicas.in(stream);
+        Set<ServerName> consumerLeaders = stream.consumers().stream()
+                .flatMap(consumer -> Stream.ofNullable(consumer.now()))
+                .map(ConsumerState.Now::leader)
+                .collect(Collectors.toSet());
+        Comparator<ServerName> order = Comparator.comparing((ServerName server) -> !incomplete.contains(server))
+                .thenComparing(server -> server.equals(stream.now().leader()))
+                .thenComparing(consumerLeaders::contains);
+        // The plan's order balances the servers, and only interest streams have a reason to deviate from it.
+        Stream<ServerName> peers = sources.stream().filter(stream::hasMember);
+        return stream.config().hasInterestRetention() ? peers.sorted(order).findFirst() : peers.findFirst();
     }
 
     @Override

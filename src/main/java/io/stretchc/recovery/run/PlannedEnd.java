@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
@@ -62,6 +63,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                 .filter(this::hasUnavailableOrigin)
                 .map(StreamId::of)
                 .forEach(unrepaired::add);
+        unrepaired.addAll(findIrreplaceableIncompleteReplicas(current, snapshot));
         return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
                 .invariants()
                 .describeViolations(
@@ -72,6 +74,21 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                                 null,
                                 ConfigComparison.UNKNOWN),
                         (account, stream) -> unrepaired.contains(new StreamId(account, stream)));
+    }
+
+    /**
+     * Finds the streams whose incomplete replicas no other server can take over. The loss report names this risk, and
+     * {@link IncompleteReplicaRepair} warns of them.
+     */
+    private List<StreamId> findIrreplaceableIncompleteReplicas(ResolvedTopology current, ClusterSnapshot snapshot) {
+        var replacements = new ReplicaReplacements(current, snapshot);
+        return plan.streamsWithUnconsumedMessagesAtRisk().stream()
+                .flatMap(stream -> stream.in(snapshot).stream())
+                .filter(stream -> IncompleteReplicas.in(stream).stream()
+                        .anyMatch(
+                                server -> replacements.findMove(stream, server).isEmpty()))
+                .map(StreamId::of)
+                .toList();
     }
 
     /** A mirror or source cannot follow an origin that stays unavailable until its owner acts. */

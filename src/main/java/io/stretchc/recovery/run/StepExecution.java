@@ -11,6 +11,7 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
@@ -55,6 +56,7 @@ final class StepExecution {
     private final ReloadVerifier reloadVerifier;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
+    private final IncompleteReplicaRepair incompleteReplicas;
     private final ElapsedTimer sinceViolationsChanged;
     private ExecutionState state = ExecutionState.NEW;
     private List<String> violations = List.of();
@@ -70,8 +72,12 @@ final class StepExecution {
         this.consumerCreationCalls = CallTracker.forStep(session, step);
         this.reloadVerifier = new ReloadVerifier(session, step.action());
         this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier);
+        this.incompleteReplicas = new IncompleteReplicaRepair(session, step);
         this.repairs = new RepairRunner(
-                session, new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules());
+                session,
+                step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS
+                        ? List.of(incompleteReplicas)
+                        : new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules());
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.hasBegunSending(step.id());
     }
@@ -362,13 +368,23 @@ final class StepExecution {
             violations = current;
             sinceViolationsChanged.restart();
         }
+        if (incompleteReplicas.observeAndCheckForWork(snapshot)) {
+            repairs.startDueRepair(snapshot);
+            watchdog.restartTimeout();
+            watchdog.checkObstacles(snapshot, callStatus());
+            return;
+        }
         boolean hasWaitedEnough =
                 watchdog.hasTimedOut() || sinceViolationsChanged.exceeds(UNCHANGED_VIOLATIONS_TIMEOUT);
         if (!violations.isEmpty() && !hasWaitedEnough) {
             watchdog.checkObstacles(snapshot, callStatus());
             return;
         }
-        session.brokenInvariants.addAll(violations);
+        violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
+        Optional<String> damage = incompleteReplicas.describeRemainingDamage();
+        if (damage.isPresent()) {
+            session.note(step, damage.get());
+        }
         for (String warning : session.unplannedLosses.describeEmptyRecreations(snapshot)) {
             session.note(step, warning);
         }

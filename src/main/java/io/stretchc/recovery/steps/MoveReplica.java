@@ -22,7 +22,7 @@ import java.util.Set;
  * configuration of the stream does not change. The meta leader adds a peer, and drops the old one when the new one has
  * caught up with the stream and its consumers (2.9 to 2.15).
  *
- * @param sources the servers that the replica may leave; the first that is a peer of the stream is chosen
+ * @param sources the servers that the replica may leave; the first that is a peer of the stream is chosen. An interest stream keeps its leaders and complete replicas if it can
  * @param remaining how many replicas may stay on the sources. Nothing moves unless there are more
  * @param tags the tags that the new server must have, in addition to those of the stream's placement
  */

@@ -81,6 +81,15 @@ public enum Repair {
             "scaling it to one replica and up again",
             "scale a stream or consumer down and up again"),
     /**
+     * Moves a replica of an interest stream to another server if it has discarded unconsumed messages (2.12.15, 2.15.4).
+     */
+    REPLACE_INCOMPLETE_REPLICA(
+            Duration.ofSeconds(5),
+            "a replica of an interest stream lacks unconsumed messages",
+            "moving it to another server",
+            "replace an incomplete replica"),
+
+    /**
      * Removes a server again. A removed server that keeps running rejoins the meta group after 53 to 301 s (2.15.1).
      */
     REPEAT_REMOVAL(
@@ -142,6 +151,7 @@ public enum Repair {
             case REPLACE_STALLED_LEADER -> action.restartedServer() != null;
             case RESCALE_STREAM, REELECT_LEADER, RESEND_STREAM_CONFIG, TRANSFER_TO_NEW_PEER, RESCALE_CONSUMER ->
                 action.awaitedReplicas() > 0;
+            case REPLACE_INCOMPLETE_REPLICA -> false; // The loss report announces it, for the streams that it names.
             case REPEAT_REMOVAL -> action.removedMetaPeer() != null;
             case REPEAT_RESCUE -> action.is(EXPIRES);
             case REPEAT_LEADER_MOVE -> action.is(MOVES_LEADER);

@@ -118,6 +118,9 @@ public final class World {
         /** The first sequence of each replica. */
         public long first = 1;
 
+        /** Members whose replica has discarded all its messages. */
+        public List<String> discarded = new ArrayList<>();
+
         public long ackFloor = 3;
         public long delivered = 5;
         public List<String> consumerMembers;
@@ -355,7 +358,7 @@ public final class World {
         var copies = new ArrayList<StreamState.Replica>();
         s.messages.forEach((server, n) -> copies.add(new StreamState.Replica(
                 new ServerName(server),
-                n - s.first + 1,
+                s.discarded.contains(server) ? 0 : n - s.first + 1,
                 n * 10,
                 n == 0 && server.endsWith("3") ? 0 : s.first, // servers report either for an empty stream
                 n)));

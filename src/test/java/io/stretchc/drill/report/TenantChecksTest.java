@@ -89,6 +89,32 @@ class TenantChecksTest {
         assertThat(checks.violations()).hasSize(violations);
     }
 
+    @ParameterizedTest
+    @CsvSource({"MAY_SKIP, 0", "KEPT, 1"})
+    void unconsumedMessagesMayBeLostOnlyIfThePlanSaysSo(ConsumerLoss.Outcome outcome, int violations) {
+        var entry = new ConsumerLoss("AKEY", "ORDERS", List.of("C"), outcome, "");
+        var messages = new Reading<>(1, List.of(new Acknowledged(STREAM, 1, "m", 0)), List.of());
+
+        checks.recordAndCheck(
+                Event.FAILED_OVER,
+                "us",
+                new PlanForecast(List.of(), List.of(entry), Map.of()),
+                IN_ONE_SITE,
+                messages,
+                nothingLost());
+
+        assertThat(checks.violations()).hasSize(violations);
+    }
+
+    @Test
+    void aPositionOnAWritableStreamMustBeReadable() {
+        var positions = new Reading<>(1, List.of(), List.of(CONSUMER));
+
+        checks.recordAndCheck(Event.FAILED_OVER, "us", SILENT, IN_ONE_SITE, nothingLost(), positions);
+
+        assertThat(checks.violations()).singleElement().asString().contains("ORDERS/C");
+    }
+
     @Test
     void aMessageOfAWritableStreamMustBeReadable() {
         var messages = new Reading<>(1, List.of(), List.of(new Acknowledged(STREAM, 1, "m", 0)));

@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.codec.Samples;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Action.CompletionEvidence;
+import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.StreamId;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,14 +39,35 @@ class ActionCallsTest {
                 || action.completionEvidence() == CompletionEvidence.OPERATOR_CONFIRMATION
                 || action.completionEvidence() == CompletionEvidence.INVARIANTS;
 
-        Optional<Call> call = action.accept(actionCalls());
+        Optional<Call> call = action.accept(actionCalls(new World.Stream("emea_1", "us_1", "us_2")));
 
         assertThat(call.isEmpty()).isEqualTo(nothing);
     }
 
-    private static ActionCalls actionCalls() {
+    @Test
+    void anInterestStreamKeepsItsLeaderAndItsCompleteReplicas() {
+        var stream = new World.Stream("us_1", "us_2", "emea_1");
+        stream.first = stream.ackFloor + 1;
+        assertThat(describeMove(stream)).contains("\"us_1\"");
+
+        stream.retention = "interest";
+        assertThat(describeMove(stream)).contains("\"us_2\"");
+
+        stream.discarded.add("emea_1");
+        assertThat(describeMove(stream)).contains("\"emea_1\"");
+    }
+
+    private static String describeMove(World.Stream stream) {
+        List<ServerName> sources =
+                Stream.of("us_1", "us_2", "emea_1").map(ServerName::new).toList();
+        return actionCalls(stream)
+                .moveReplica(new MoveReplica(new StreamId(NAME, NAME), sources, 2, List.of()))
+                .orElseThrow()
+                .detail();
+    }
+
+    private static ActionCalls actionCalls(World.Stream stream) {
         World world = World.healthy();
-        var stream = new World.Stream("emea_1", "us_1", "us_2");
         stream.account = NAME;
         world.with(NAME, stream);
         StreamSpec some = World.TOPOLOGY.source().streams().get(0);

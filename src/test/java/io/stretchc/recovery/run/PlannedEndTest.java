@@ -3,12 +3,16 @@ package io.stretchc.recovery.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.World;
 import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanAccount;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PlannedEndTest {
@@ -27,6 +31,37 @@ class PlannedEndTest {
         assertThat(new PlannedEnd(World.TOPOLOGY, plan)
                         .broken(world.killed("old_1").snapshot(), null, null))
                 .anyMatch(b -> b.startsWith("IV105") && b.contains("`old_1`"));
+    }
+
+    @Test
+    void aMirrorMayStallOnlyIfItsOriginIsLeftUnavailable() {
+        Plan restore = SimulatedRun.of("restore", "2.10.27").scenario().plan();
+        var task = new OwnerTask("origin", OwnerTask.State.UNAVAILABLE, "Why.", List.of());
+        var plan = new Plan(
+                restore.scenario(),
+                restore.cluster(),
+                restore.version(),
+                restore.topology(),
+                restore.snapshot(),
+                restore.strategy(),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                List.of(new PlanAccount("OLD", "", /* lacksCredentials= */ true, List.of(task))));
+        World after = World.healthy();
+        for (String account : List.of("OLD", "APP")) {
+            World.Stream mirror = Tenants.add(after, "in-" + account, "emea_1");
+            mirror.account = account;
+            mirror.origins.add(new StreamState.Origin("origin", 0, null, null));
+        }
+        ClusterSnapshot snapshot = after.snapshot();
+
+        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(snapshot, null, null))
+                .singleElement()
+                .asString()
+                .contains("IV211", "in-APP");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -52,6 +53,7 @@ final class StuckClusters {
                         stream -> withOldPeer(stream, /* oldPeerKeepsUp= */ true));
             case RESCALE_CONSUMER -> stuckConsumer(3, List.of("emea_1", "emea_2", "emea_3"));
             case RECREATE_CONSUMER -> stuckConsumer(1, List.of("us_2", "emea_3"));
+            case REPLACE_INCOMPLETE_REPLICA -> incompleteReplica();
             case CANCEL_MOVE -> moveTowardsTheLostSite();
             case REPEAT_REMOVAL -> afterStep("recover", "2.11.17", "remove-us_1", cluster -> cluster.rejoin("us_1"));
             case REPEAT_RESCUE ->
@@ -67,6 +69,13 @@ final class StuckClusters {
         run.runUntil(step);
         event.accept(run.cluster());
         return new Stuck(run, () -> true);
+    }
+
+    private static Stuck incompleteReplica() throws Exception {
+        var interest = new InterestStreamRun(Tenants.id("orders"));
+        ServerName incomplete = interest.peerInUs();
+        interest.hasDiscarded = incomplete::equals;
+        return new Stuck(interest.run, () -> !interest.peers().contains(incomplete));
     }
 
     private static Stuck arbiterThatBringsNoLeader() {

@@ -19,6 +19,7 @@ import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -35,8 +36,9 @@ import java.util.stream.Stream;
  * survives. When the stream gets other servers, a consumer without a surviving replica is reset to its deliver policy,
  * and one with a surviving replica keeps its position (2.10.27, 2.12.15 and 2.15.3).
  *
- * <p>A consumer with one replica can also be reset when a running server leaves its stream, because the meta leader
- * then assigns it again (on 2.10.27 if it was on that server, on 2.12.15 wherever it was).
+ * <p>A consumer with one replica can also be reset when the peers of its stream change. If a peer is removed, or a joining
+ * server fills a gap, the meta leader assigns the consumer to all peers, and an empty one can win the election (2.10.27,
+ * 2.12.15).
  */
 final class ConsumerLosses {
     private final PlanningContext context;
@@ -51,6 +53,7 @@ final class ConsumerLosses {
     private final Set<StreamId> recreatedStreams = new HashSet<>();
     private final Set<StreamId> restoredStreams = new HashSet<>();
     private final Set<ServerName> removedServers = new HashSet<>();
+    private boolean addsServers;
 
     ConsumerLosses(PlanningContext context, Scenario scenario, List<Step> steps) {
         this.context = context;
@@ -64,6 +67,7 @@ final class ConsumerLosses {
         if (removedMember != null && removedMember.name() != null) {
             removedServers.add(removedMember.name());
         }
+        addsServers |= action.startedServer() != null;
         StreamId stream = action.stream();
         if (stream == null) {
             return;
@@ -118,10 +122,10 @@ final class ConsumerLosses {
                 file `stretchc.json` has the earlier position.""", streams));
     }
 
-    /** Finds the healthy single-replica consumers that are at risk because a running server leaves their stream. */
+    /** Finds the healthy single-replica consumers that are at risk because the peers of their stream change. */
     private Optional<ConsumerLoss> findReassignedConsumers(StreamState stream) {
         int replicas = stream.config().replicas();
-        if (!streamsLosingRunningPeer.contains(StreamId.of(stream)) || replicas < 2) {
+        if (replicas < 2 || !reassignsConsumers(stream)) {
             return Optional.empty();
         }
         List<ConsumerState> consumers = stream.consumers().stream()
@@ -131,12 +135,32 @@ final class ConsumerLosses {
         if (consumers.isEmpty()) {
             return Optional.empty();
         }
-        String reason = Messages.format(
-                """
-                Acknowledged messages may be redelivered: a consumer with one replica can be reset when a server
-                leaves its stream. To keep its position, first run `nats consumer edit --replicas=%s %s`.""",
-                replicas, ShellWord.joinQuoted(stream.name(), consumers.get(0).name()));
+        String reason =
+                "Acknowledged messages may be redelivered: a consumer with one replica can be reset when a server"
+                        + " leaves or joins its stream.";
+        if (context.hasMetaLeader()
+                && stream.members().stream().allMatch(this::isReachable)
+                && stream.members().size() >= replicas) {
+            reason += Messages.format(
+                    " To keep its position, first run `nats consumer edit --replicas=%s %s`.",
+                    replicas,
+                    ShellWord.joinQuoted(stream.name(), consumers.get(0).name()));
+        }
         return Optional.of(entry(stream, consumers, ConsumerLoss.Outcome.LOST, reason));
+    }
+
+    private boolean reassignsConsumers(StreamState stream) {
+        StreamId id = StreamId.of(stream);
+        if (streamsLosingRunningPeer.contains(id)) {
+            return true;
+        }
+        if (streamsWithNewPeers.contains(id)) {
+            return context.isMoveUnreliable(1);
+        }
+        boolean losesPeer = stream.members().stream().anyMatch(peer -> peer.isAnyOf(removedServers));
+        boolean gainsPeer =
+                addsServers && stream.members().size() < stream.config().replicas();
+        return (losesPeer || gainsPeer) && !ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(context.version());
     }
 
     private Optional<ConsumerLoss> findConsumersAtRiskInMove(StreamState stream) {
@@ -200,6 +224,7 @@ final class ConsumerLosses {
             case GOES_BACK ->
                 "Messages acknowledged after the backup may be redelivered, because consumers are"
                         + " restored at their positions in the backup. Consumers created after the backup are lost.";
+            case MAY_SKIP -> InterestStreams.REASON;
             case WAITS -> Messages.format("""
                 Delivery pauses until %s [is|are] back, then resumes from the same position.""", namesOrPlaceholder(unreachable));
         };

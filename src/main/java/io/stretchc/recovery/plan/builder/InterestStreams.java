@@ -1,33 +1,38 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.PlanWarning;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.IncompleteReplicas;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.List;
-import java.util.Optional;
 
-/**
- * Warns about interest streams that get new replicas, which can lack the unconsumed messages (2.12.15, 2.15.4). The
- * likely cause is that a replica catches up before its server has the consumers, and so finds no interest.
- */
+/** Reports the consumers of interest streams that get new replicas, which can be {@link IncompleteReplicas}. */
 record InterestStreams(PlanningContext context, Scenario scenario, ProjectedState projected) {
-    Optional<PlanWarning> describeMessagesAtRisk() {
-        List<String> names = context.streams(stream -> stream.state().config().hasInterestRetention())
-                .filter(stream -> stream.messages() > 0 && getsNewReplica(stream))
-                .map(stream -> context.snapshot().accountName(stream.account()) + "/" + stream.name())
+    static final String REASON = "A new replica of an interest stream can discard unconsumed messages, which are"
+            + " lost if it becomes a leader. If possible, let the consumers finish first. `apply` compares the"
+            + " replicas at its end, and replaces incomplete ones if another server matches the placement.";
+
+    /** Includes streams that are empty now, because they can have messages when the plan is applied. */
+    List<ConsumerLoss> findConsumersAtRisk() {
+        return context.streams(stream -> stream.state().config().hasInterestRetention())
+                .filter(stream -> !stream.state().consumers().isEmpty())
+                .filter(stream -> !stream.hasNoSurvivor() && getsNewReplica(stream))
+                .map(stream -> new ConsumerLoss(
+                        stream.account(),
+                        stream.name(),
+                        stream.state().consumers().stream()
+                                .map(ConsumerState::name)
+                                .toList(),
+                        ConsumerLoss.Outcome.MAY_SKIP,
+                        REASON))
                 .toList();
-        if (names.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(PlanWarning.of(WarningKind.UNCONSUMED_MESSAGES_DISCARDED, """
-                New replicas of %s can lack unconsumed messages, which a later change of leader would lose: with
-                interest retention, nats-server may discard them while it catches up. If possible, let the consumers
-                finish first. Afterwards, compare the replicas with `stretchc verify TOPOLOGY`.""", names));
     }
 
+    /** A server that joins takes over a missing replica, and so does one that replaces a lost peer. */
     private boolean getsNewReplica(StreamAssessment stream) {
-        return projected.hasPeerChanges(stream) || (scenario.recovers() && stream.isDegraded());
+        return projected.hasPeerChanges(stream)
+                || (stream.isDegraded() && (scenario.recovers() || projected.isInvolved(stream)));
     }
 }

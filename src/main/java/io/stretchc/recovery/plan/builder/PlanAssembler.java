@@ -86,7 +86,8 @@ final class PlanAssembler {
                 .orElse(null);
         List<PlanWarning> warnings = collectWarnings(consumerLosses);
         List<LossEntry> losses = buildLossReport();
-        List<ConsumerLoss> consumers = consumerLosses.find();
+        List<ConsumerLoss> consumers = Lists.concat(
+                consumerLosses.find(), new InterestStreams(context, scenario, projected).findConsumersAtRisk());
         var plan = new Plan(
                 scenario,
                 context.cluster().name(),
@@ -270,9 +271,7 @@ final class PlanAssembler {
         }
         warnings.addAll(describeMemoryStreamsLostByRestart());
         warnings.addAll(describeSourcesSkippedByScaleDown());
-        new InterestStreams(context, scenario, projected)
-                .describeMessagesAtRisk()
-                .ifPresent(warnings::add);
+
         describeDerivedStandbys().ifPresent(warnings::add);
         consumerLosses.describeUnlistedConsumers().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);

@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
@@ -13,12 +14,9 @@ import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanAccount;
 import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
-import io.stretchc.recovery.plan.WarningKind;
-import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
@@ -29,6 +27,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failover with accounts for which there are no credentials. */
@@ -48,18 +47,42 @@ class SystemAccountRecoveryTest {
     }
 
     @Test
-    void interestStreamsThatGetNewReplicasAreNamedInAWarning() {
+    void interestStreamsThatGetNewReplicasAreInTheLossReport() {
         World world = Tenants.healthy("2.12.15");
         Tenants.add(world, "refilled", "us_1", "emea_1", "emea_2").retention = "interest";
         Tenants.add(world, "untouched", "emea_1", "emea_2", "emea_3").retention = "interest";
         Tenants.add(world, "limited", "us_1", "emea_1", "emea_2");
         world.killed("us_1", "us_2", "us_3").leaderless();
 
-        PlanResult result = Tenants.result(Tenants.input(world.snapshot()), FAILOVER);
+        assertThat(Tenants.plan(world, FAILOVER).streamsWithUnconsumedMessagesAtRisk())
+                .containsExactly(Tenants.id("refilled"));
+    }
 
-        assertThat(Warnings.only(result, WarningKind.UNCONSUMED_MESSAGES_DISCARDED))
-                .contains("SHOP/refilled")
-                .doesNotContain("untouched", "limited");
+    @Test
+    void textsNameAnAccountInStreamPathsOnly() {
+        String key = "A" + "B".repeat(55);
+        World world = Tenants.healthy("2.12.15").account(key, "shop", AccountState.Status.ACTIVE, null);
+        Tenants.add(world, "orders", "us_1", "us_2", "emea_1").account = key;
+        Plan plan = Tenants.plan(world.killed("us_1", "us_2", "us_3").leaderless(), FAILOVER);
+        String others = " await-" + key + "-orders MOVE." + key + ".orders jetstream/" + key + "/streams";
+
+        assertThat(plan.withAccountNames("`" + key + "/orders`" + others)).isEqualTo("`shop/orders`" + others);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.10.27, 1", "2.15.4, 0"})
+    void removingALostPeerCanResetASurvivingConsumerWithOneReplica(String version, int entries) {
+        World world = Tenants.healthy(version);
+        World.Stream stream = Tenants.add(world, "orders", "emea_1", "emea_2", "us_1");
+        stream.consumerReplicas = 1;
+        stream.consumerMembers = List.of("emea_1");
+
+        Plan plan = Tenants.plan(world.killed("us_1", "us_2", "us_3").leaderless(), FAILOVER);
+
+        assertThat(plan.consumers())
+                .filteredOn(loss -> loss.stream().equals("orders"))
+                .hasSize(entries)
+                .allMatch(loss -> loss.outcome() == ConsumerLoss.Outcome.LOST);
     }
 
     @Test
