@@ -64,6 +64,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                 .map(StreamId::of)
                 .forEach(unrepaired::add);
         unrepaired.addAll(findIrreplaceableIncompleteReplicas(current, snapshot));
+        unrepaired.addAll(StalledMirrors.in(plan, snapshot).streams());
         return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
                 .invariants()
                 .describeViolations(

@@ -18,6 +18,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -381,11 +382,11 @@ final class StepExecution {
             return;
         }
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
-        Optional<String> damage = incompleteReplicas.describeRemainingDamage();
-        if (damage.isPresent()) {
-            session.note(step, damage.get());
-        }
-        for (String warning : session.unplannedLosses.describeEmptyRecreations(snapshot)) {
+        var warnings = new ArrayList<String>();
+        incompleteReplicas.describeRemainingDamage().ifPresent(warnings::add);
+        StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
+        warnings.addAll(session.unplannedLosses.describeEmptyRecreations(snapshot));
+        for (String warning : warnings) {
             session.note(step, warning);
         }
         finish(How.SEEN);

@@ -35,21 +35,8 @@ class PlannedEndTest {
 
     @Test
     void aMirrorMayStallOnlyIfItsOriginIsLeftUnavailable() {
-        Plan restore = SimulatedRun.of("restore", "2.10.27").scenario().plan();
-        var task = new OwnerTask("origin", OwnerTask.State.UNAVAILABLE, "Why.", List.of());
-        var plan = new Plan(
-                restore.scenario(),
-                restore.cluster(),
-                restore.version(),
-                restore.topology(),
-                restore.snapshot(),
-                restore.strategy(),
-                List.of(),
-                List.of(),
-                null,
-                List.of(),
-                List.of(),
-                List.of(new PlanAccount("OLD", "", /* lacksCredentials= */ true, List.of(task))));
+        Plan plan = restoreWithoutCredentialsForOld(
+                new OwnerTask("origin", OwnerTask.State.UNAVAILABLE, "Why.", List.of()));
         World after = World.healthy();
         for (String account : List.of("OLD", "APP")) {
             World.Stream mirror = Tenants.add(after, "in-" + account, "emea_1");
@@ -62,6 +49,26 @@ class PlannedEndTest {
                 .singleElement()
                 .asString()
                 .contains("IV211", "in-APP");
+    }
+
+    @Test
+    void aStalledMirrorThatOnlyItsOwnerCanReconnectIsAWarning() {
+        Plan plan = restoreWithoutCredentialsForOld();
+        World after = World.healthy();
+        for (String account : List.of("OLD", "APP")) {
+            Tenants.add(after, "origin-" + account, "emea_1").account = account;
+            World.Stream mirror = Tenants.add(after, "in-" + account, "emea_1");
+            mirror.account = account;
+            mirror.origins.add(new StreamState.Origin("origin-" + account, 0, null, null));
+        }
+        ClusterSnapshot snapshot = after.snapshot();
+
+        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(snapshot, null, null))
+                .singleElement()
+                .asString()
+                .contains("IV211", "in-APP");
+        assertThat(StalledMirrors.in(plan, snapshot).describe().orElseThrow())
+                .startsWith("Warning: `OLD/in-OLD` receives nothing from its origin.");
     }
 
     @Test
@@ -85,5 +92,22 @@ class PlannedEndTest {
                 .anyMatch(b -> b.startsWith("IV202"));
         assertThat(new PlannedEnd(World.TOPOLOGY, naming).broken(snapshot, null, null))
                 .isEmpty();
+    }
+
+    private static Plan restoreWithoutCredentialsForOld(OwnerTask... tasks) {
+        Plan restore = SimulatedRun.of("restore", "2.10.27").scenario().plan();
+        return new Plan(
+                restore.scenario(),
+                restore.cluster(),
+                restore.version(),
+                restore.topology(),
+                restore.snapshot(),
+                restore.strategy(),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                List.of(new PlanAccount("OLD", "", /* lacksCredentials= */ true, List.of(tasks))));
     }
 }
