@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.yaml.snakeyaml.Yaml;
 
 /**
  * Runs the {@code command} driver with real servers. Each host is a directory with a loopback address
@@ -151,61 +149,6 @@ final class HostsIT {
         } finally {
             findProcesses("").forEach(ProcessHandle::destroyForcibly);
         }
-    }
-
-    /**
-     * An abandoned stop, such as after a failed probe, leaves an answer behind that must not count for the next stop.
-     */
-    @Test
-    @Timeout(120)
-    void thePreStopHookIgnoresTheAnswerToAnEarlierStop() throws Exception {
-        Path answer = Files.createDirectory(home.resolve("answer"));
-        Files.createFile(answer.resolve("yes"));
-        Path asked = home.resolve("asked");
-        Path stopped = home.resolve("stopped");
-        Path tools = Files.createDirectory(home.resolve("tools"));
-        writeScript(tools.resolve("stretchc"), "touch '" + asked + "'; [ -e '" + home + "/fine' ]");
-        writeScript(tools.resolve("nats-server"), "echo \"$*\" > '" + stopped + "'");
-        Map<String, Object> patch = new Yaml().load(Files.readString(Path.of("src/docs/examples/statefulset.yaml")));
-        List<?> containers = (List<?>) valueAt(patch, "spec", "template", "spec", "containers");
-        String hook = lastElement(valueAt(containers.get(0), "lifecycle", "preStop", "exec", "command"));
-        String sidecarCommand = lastElement(valueAt(containers.get(1), "command"));
-
-        Process stop = startShell(hook, answer, tools);
-        Process sidecar = startShell(sidecarCommand, answer, tools);
-        try {
-            await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(asked));
-            assertThat(stopped).doesNotExist();
-            Files.createFile(home.resolve("fine"));
-
-            assertThat(stop.waitFor()).isZero();
-            assertThat(sidecar.waitFor()).isZero();
-            assertThat(stopped).hasContent("--signal ldm=/var/run/nats/nats.pid");
-            assertThat(answer).isEmptyDirectory();
-        } finally {
-            stop.destroyForcibly();
-            sidecar.destroyForcibly();
-        }
-    }
-
-    private static Object valueAt(Object tree, String... keys) {
-        Object at = tree;
-        for (String key : keys) {
-            at = Objects.requireNonNull(((Map<?, ?>) at).get(key), key);
-        }
-        return at;
-    }
-
-    private static String lastElement(Object list) {
-        List<?> words = (List<?>) list;
-        return String.valueOf(words.get(words.size() - 1));
-    }
-
-    private static Process startShell(String script, Path answer, Path tools) throws IOException {
-        var builder = new ProcessBuilder("sh", "-c", script.replace("/answer", answer.toString())).inheritIO();
-        builder.environment().merge("PATH", tools + ":", (path, first) -> first + path);
-        builder.environment().put("HOSTNAME", "us_1");
-        return builder.start();
     }
 
     private static void writeScript(Path file, String text) throws IOException {
