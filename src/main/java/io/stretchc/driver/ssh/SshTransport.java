@@ -6,7 +6,6 @@ import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,12 +51,7 @@ final class SshTransport implements AutoCloseable {
     SshTransport(SshSettings settings, Map<String, String> environment) throws IOException {
         this.settings = settings;
         this.environment = environment;
-        this.program = Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .map(directory -> new File(directory, "ssh"))
-                .filter(file -> file.isFile() && file.canExecute())
-                .map(File::getAbsolutePath)
-                .findFirst()
-                .orElse("ssh");
+        this.program = new ProcessRunner(environment).locate("ssh");
         this.socketDirectory = Files.createTempDirectory("stretchc-");
     }
 

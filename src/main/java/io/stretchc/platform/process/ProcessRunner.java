@@ -3,6 +3,7 @@ package io.stretchc.platform.process;
 import io.stretchc.platform.process.ProcessResult.Ending;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,16 @@ public record ProcessRunner(Map<String, String> environment) {
     /** Runs a program in the root directory, with the environment of this process. */
     public static ProcessResult run(Duration timeout, String... command) {
         return new ProcessRunner(new ProcessBuilder().environment()).run(List.of(command), Path.of("/"), timeout);
+    }
+
+    /** Finds a program on the PATH of this runner's environment. Java would search that of its own process. */
+    public String locate(String program) {
+        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
+                .map(directory -> new File(directory, program))
+                .filter(file -> file.isFile() && file.canExecute())
+                .map(File::getAbsolutePath)
+                .findFirst()
+                .orElse(program);
     }
 
     /** Runs a program with empty standard input, and waits until it exits or times out. */
