@@ -99,7 +99,7 @@ final class ArbiterCommand extends AbstractCommand {
     private List<ServerModel> chooseStandbys(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
         Site hostSite = topology.source().site(new SiteName(site)).orElseThrow();
-        var factory = new StandbyFactory(cluster, hostSite);
+        var factory = new StandbyFactory(cluster, hostSite, topology.source().lifecycle());
         if (count != null) {
             return factory.arbiters(count);
         }

@@ -12,6 +12,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.Survey;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.nats.CredentialsException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -43,8 +44,10 @@ final class ClusterSourceOptions {
             return comparison.run(topology, live);
         } catch (QueryFault e) {
             if (e.reason() == QueryFault.Reason.UNREACHABLE && LiveHosts.areUsedBy(topology)) {
+                boolean arePods = topology.topology().source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES;
                 throw QueryFault.unreachable(
-                        e.getMessage() + "\nAfter a power failure, the servers wait until a plan starts them."
+                        e.getMessage() + (arePods ? "\nNew pods" : "\nAfter a power failure, the servers")
+                                + " wait until a plan starts them."
                                 + " To inspect the hosts and plan the next step, run: stretchc plan "
                                 + clusterArguments(file) + " -o plan.yaml");
             }
@@ -52,7 +55,7 @@ final class ClusterSourceOptions {
         }
     }
 
-    /** Like {@link #compare}, and also inspects the hosts of a live cluster that uses the ssh driver. */
+    /** Like {@link #compare}, and also inspects the hosts of a live cluster whose driver manages them. */
     ExitCode compareWithHosts(Console console, String file, Comparison comparison)
             throws QueryFault, CredentialsException {
         return compare(console, file, (topology, live) -> {

@@ -6,9 +6,11 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
+import io.stretchc.compiler.compile.DriverHelmValues;
 import io.stretchc.compiler.compile.HelmValues;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.platform.system.Directories;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,7 +103,11 @@ final class CompileCommand extends AbstractCommand {
             ResolvedTopology topology, ConfigCompiler compiler, List<String> impossible) {
         var files = new ArrayList<ConfigFile>();
         for (ClusterModel cluster : topology.clusters()) {
-            HelmValues.Values values = HelmValues.of(cluster, compiler);
+            boolean usesDriver = cluster.equals(topology.backbone())
+                    && topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES;
+            HelmValues.Values values = usesDriver
+                    ? new HelmValues.Values(DriverHelmValues.of(cluster), List.of())
+                    : HelmValues.of(cluster, compiler);
             files.addAll(values.files());
             impossible.addAll(values.obstacles());
         }

@@ -75,6 +75,7 @@ public final class Main {
         } catch (StackOverflowError | OutOfMemoryError | LinkageError e) {
             return bugReporter.report(e, commandLine).number(); // picocli handles only exceptions
         } finally {
+            console.podAccess().close();
             console.out().flush();
             console.err().flush();
         }

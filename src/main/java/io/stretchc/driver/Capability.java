@@ -42,7 +42,7 @@ public enum Capability {
                 Stream.of(values())
                         .filter(capability -> !capability.commandIn(lifecycle).isEmpty())
                         .collect(Collectors.toUnmodifiableSet());
-            case SSH -> Set.of(values());
+            case SSH, KUBERNETES -> Set.of(values());
         };
     }
 

@@ -2,6 +2,7 @@ package io.stretchc.nats;
 
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The connection settings for the accounts of one cluster.
@@ -18,5 +19,12 @@ public record ClusterConnectionSettings(
     public ClusterConnectionSettings(
             ConnectionSettings system, SortedMap<String, ConnectionSettings> accounts, String origin) {
         this(system, accounts, Map.of(), origin);
+    }
+
+    /** Returns these settings with tunnels for all accounts. */
+    public ClusterConnectionSettings with(Tunnels tunnels) {
+        var tunnelled = new TreeMap<>(accounts);
+        tunnelled.replaceAll((account, settings) -> settings.with(tunnels));
+        return new ClusterConnectionSettings(system.with(tunnels), tunnelled, missingCredentialHints, origin);
     }
 }

@@ -17,7 +17,8 @@ public record ConnectionSettings(
         Credentials credentials,
         TlsFiles tls,
         @Nullable String inboxPrefix,
-        String apiPrefix) {
+        String apiPrefix,
+        Tunnels tunnels) {
     /** The default prefix of the JetStream API. */
     public static final String DEFAULT_API_PREFIX = "$JS.API";
 
@@ -44,7 +45,7 @@ public record ConnectionSettings(
      * @param user null to connect without credentials
      */
     public ConnectionSettings(List<String> urls, @Nullable String user, @Nullable String password) {
-        this(urls, Credentials.of(user, password), TlsFiles.NONE, null, DEFAULT_API_PREFIX);
+        this(urls, Credentials.of(user, password), TlsFiles.NONE, null, DEFAULT_API_PREFIX, Tunnels.NONE);
     }
 
     /** Splits a comma-separated list of URLs. */
@@ -56,15 +57,19 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings withUrls(List<String> replacement) {
-        return new ConnectionSettings(replacement, credentials, tls, inboxPrefix, apiPrefix);
+        return new ConnectionSettings(replacement, credentials, tls, inboxPrefix, apiPrefix, tunnels);
     }
 
     public ConnectionSettings with(Credentials replacement) {
-        return new ConnectionSettings(urls, replacement, tls, inboxPrefix, apiPrefix);
+        return new ConnectionSettings(urls, replacement, tls, inboxPrefix, apiPrefix, tunnels);
     }
 
     public ConnectionSettings with(TlsFiles replacement) {
-        return new ConnectionSettings(urls, credentials, replacement, inboxPrefix, apiPrefix);
+        return new ConnectionSettings(urls, credentials, replacement, inboxPrefix, apiPrefix, tunnels);
+    }
+
+    public ConnectionSettings with(Tunnels replacement) {
+        return new ConnectionSettings(urls, credentials, tls, inboxPrefix, apiPrefix, replacement);
     }
 
     /** Returns the URLs without credentials, for messages. */

@@ -49,7 +49,7 @@ public final class Connector {
      */
     public static Connection connect(ConnectionSettings settings, UnaryOperator<Options.Builder> customizer)
             throws QueryFault {
-        return connect(settings, Greetings.collect(settings.urls()), customizer);
+        return connect(settings, Greetings.collect(settings), customizer);
     }
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
@@ -175,6 +175,9 @@ public final class Connector {
         List<String> greeted = candidates.stream().map(Greeting::url).toList();
         var urls = new ArrayList<>(greeted);
         settings.urls().stream().filter(u -> !greeted.contains(u)).forEach(urls::add);
+        for (int i = 0; i < urls.size(); i++) {
+            urls.set(i, settings.tunnels().urlFor(urls.get(i)));
+        }
         var options = new Options.Builder()
                 .servers(urls.toArray(String[]::new))
                 .connectionName("stretchc")
@@ -190,6 +193,9 @@ public final class Connector {
                 || candidates.stream()
                         .anyMatch(g -> g.info() != null && g.info().isTLSRequired())) {
             options.sslContext(SslContexts.create(settings.tls()));
+        }
+        if (!settings.tunnels().localPorts().isEmpty()) {
+            options.ignoreDiscoveredServers(); // They announce addresses that have no tunnel.
         }
         if (settings.tls().tlsFirst()) {
             options.tlsFirst();

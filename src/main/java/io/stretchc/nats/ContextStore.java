@@ -80,7 +80,8 @@ public record ContextStore(Map<String, String> environment) {
                 tlsFirst);
         String defaultPrefix = domain.isEmpty() ? ConnectionSettings.DEFAULT_API_PREFIX : "$JS." + domain + ".API";
         String apiPrefix = prefix.isEmpty() ? defaultPrefix : prefix;
-        return new ConnectionSettings(addresses, credentials, tls, inbox.isEmpty() ? null : inbox, apiPrefix);
+        return new ConnectionSettings(
+                addresses, credentials, tls, inbox.isEmpty() ? null : inbox, apiPrefix, Tunnels.NONE);
     }
 
     private String findFile(String name) throws CredentialsException {

@@ -2,6 +2,7 @@ package io.stretchc.nats;
 
 import io.nats.client.impl.NatsServerPool;
 import io.nats.client.support.NatsUri;
+import io.stretchc.compiler.resolve.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ final class GreetedServerPool extends NatsServerPool {
     private final Set<String> configuredHosts = new TreeSet<>();
     private final Set<String> greetedAddresses = new TreeSet<>();
     private final @Nullable String tlsName;
+    private final Tunnels tunnels;
 
     /**
      * Creates the pool.
@@ -27,9 +29,11 @@ final class GreetedServerPool extends NatsServerPool {
             configuredHosts.add(ServerAddress.parse(url).host());
         }
         for (String url : greetedUrls) {
-            this.greetedAddresses.add(ServerAddress.parse(url).hostAndPort());
+            this.greetedAddresses.add(
+                    ServerAddress.parse(settings.tunnels().urlFor(url)).hostAndPort());
         }
         this.tlsName = settings.tls().name();
+        this.tunnels = settings.tunnels();
     }
 
     @Override
@@ -42,7 +46,8 @@ final class GreetedServerPool extends NatsServerPool {
      * Returns the acceptable certificate names for a host; the first is sent as SNI. A server that the cluster
      * announced, usually by IP address, may have any name that the user gave, as with the {@code nats} CLI.
      */
-    List<String> acceptableNames(String host) {
+    List<String> acceptableNames(HostPort connected) {
+        String host = tunnels.serverAt(connected).host();
         if (configuredHosts.contains(host)) {
             return List.of(tlsName == null ? host : tlsName);
         }

@@ -8,7 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
@@ -68,10 +67,9 @@ public record Greeting(
     }
 
     /** Connects to one of the IP addresses of a URL's host, and reads the greeting. */
-    static Greeting fetch(String url, InetAddress address) {
+    static Greeting fetch(String url, InetSocketAddress address) {
         try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(address, ServerAddress.parse(url).port()), (int) TIMEOUT.toMillis());
+            socket.connect(address, (int) TIMEOUT.toMillis());
             return receive(url, socket);
         } catch (SocketTimeoutException e) {
             return failed(url, Failure.TIMED_OUT);
@@ -79,7 +77,7 @@ public record Greeting(
             return failed(url, Failure.REFUSED);
         } catch (NoRouteToHostException e) {
             return failed(url, Failure.NO_ROUTE);
-        } catch (IOException | CredentialsException | IllegalArgumentException e) {
+        } catch (IOException e) {
             return failed(url, Failure.BROKEN);
         }
     }
@@ -132,6 +130,11 @@ public record Greeting(
     /** Returns the URL without credentials. */
     public String displayUrl() {
         return ServerAddress.forDisplay(url);
+    }
+
+    /** Returns whether the host has responded at all, if only to refuse the connection. */
+    public boolean hasReachedHost() {
+        return info != null || isHanging() || failure == Failure.REFUSED;
     }
 
     /** Returns whether something accepts connections at the address, but sends nothing. */

@@ -2,12 +2,15 @@ package io.stretchc.nats;
 
 import io.stretchc.platform.system.Threads;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,18 +29,25 @@ public final class Greetings {
 
     private final long startNanos = System.nanoTime();
     private final List<Greeting[]> results = new ArrayList<>();
+    private final Tunnels tunnels;
     private int pending;
     /** Nanoseconds from the start to the latest greeting; 0 until there is one. */
     private long slowestNanos;
 
-    private Greetings(List<String> urls) {
+    private Greetings(List<String> urls, Tunnels tunnels) {
+        this.tunnels = tunnels;
         pending = urls.size();
         urls.forEach(u -> results.add(placeholders(u, 1)));
     }
 
+    /** Starts collecting at the URLs of a connection. */
+    public static Greetings collect(ConnectionSettings settings) {
+        return collect(settings.urls(), settings.tunnels());
+    }
+
     /** Starts collecting in the background. */
-    public static Greetings collect(List<String> urls) {
-        var greetings = new Greetings(urls);
+    public static Greetings collect(List<String> urls, Tunnels tunnels) {
+        var greetings = new Greetings(urls, tunnels);
         for (int i = 0; i < urls.size(); i++) {
             int urlIndex = i;
             Threads.start("greet", () -> greetings.fetchAll(urlIndex, urls.get(urlIndex)));
@@ -53,9 +63,9 @@ public final class Greetings {
     }
 
     private void fetchAll(int urlIndex, String url) {
-        InetAddress[] addresses;
+        List<InetSocketAddress> addresses;
         try {
-            addresses = InetAddress.getAllByName(ServerAddress.parse(url).host());
+            addresses = resolve(ServerAddress.parse(url));
         } catch (CredentialsException e) {
             recordResult(urlIndex, 0, Greeting.failed(url, Greeting.Failure.INVALID_ADDRESS));
             return;
@@ -64,14 +74,25 @@ public final class Greetings {
             return;
         }
         synchronized (this) {
-            results.set(urlIndex, placeholders(url, addresses.length));
-            pending += addresses.length - 1;
+            results.set(urlIndex, placeholders(url, addresses.size()));
+            pending += addresses.size() - 1;
         }
-        for (int i = 0; i < addresses.length; i++) {
+        for (int i = 0; i < addresses.size(); i++) {
             int addressIndex = i;
             Threads.start(
-                    "greet", () -> recordResult(urlIndex, addressIndex, Greeting.fetch(url, addresses[addressIndex])));
+                    "greet",
+                    () -> recordResult(urlIndex, addressIndex, Greeting.fetch(url, addresses.get(addressIndex))));
         }
+    }
+
+    private List<InetSocketAddress> resolve(ServerAddress server) throws UnknownHostException {
+        Optional<InetSocketAddress> tunnel = tunnels.find(server.host(), server.port());
+        if (tunnel.isPresent()) {
+            return List.of(tunnel.get());
+        }
+        return Stream.of(InetAddress.getAllByName(server.host()))
+                .map(address -> new InetSocketAddress(address, server.port()))
+                .toList();
     }
 
     private synchronized void recordResult(int urlIndex, int addressIndex, Greeting greeting) {

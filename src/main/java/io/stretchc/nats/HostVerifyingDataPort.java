@@ -2,6 +2,7 @@ package io.stretchc.nats;
 
 import io.nats.client.Options;
 import io.nats.client.impl.SocketDataPort;
+import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.platform.tls.CertificateNames;
 import java.io.IOException;
 import java.net.Socket;
@@ -29,8 +30,9 @@ public final class HostVerifyingDataPort extends SocketDataPort {
     @Override
     public void upgradeToSecure() throws IOException {
         plainSocket = socket;
-        List<String> names =
-                servers == null ? List.of(host) : servers.acceptableNames(host.replaceAll("^\\[|\\]$", ""));
+        List<String> names = servers == null
+                ? List.of(host)
+                : servers.acceptableNames(new HostPort(host.replaceAll("^\\[|\\]$", ""), port));
         host = names.get(0);
         super.upgradeToSecure();
         if (!(socket instanceof SSLSocket secured)) {

@@ -48,7 +48,7 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
     private static final Duration LIBRARY_TIMEOUT = Duration.ofHours(1);
 
     public static JnatsQuery connect(ConnectionSettings settings) throws QueryFault {
-        return connect(settings, Greetings.collect(settings.urls()));
+        return connect(settings, Greetings.collect(settings));
     }
 
     /** Connects, reusing greetings that were already collected for the same addresses. */

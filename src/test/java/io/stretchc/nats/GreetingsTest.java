@@ -57,7 +57,7 @@ class GreetingsTest {
             urls.add(serve("INFO {\"server_id\":\"N" + i + "\",\"version\":\"2.10.27\"}\r\n"));
         }
 
-        List<Greeting> greetings = Greetings.collect(urls).awaitAll();
+        List<Greeting> greetings = Greetings.collect(urls, Tunnels.NONE).awaitAll();
 
         assertThat(greetings).extracting(Greeting::url).containsExactlyElementsOf(urls);
         for (int i = 0; i < 40; i++) {
@@ -94,7 +94,7 @@ class GreetingsTest {
         String late = serve("INFO {\"server_id\":\"NLATE\",\"version\":\"2.10.27\"}\r\n", asked);
         String prompt = serve("INFO {\"server_id\":\"NPROMPT\",\"version\":\"2.10.27\"}\r\n");
 
-        Greetings greetings = Greetings.collect(List.of(late, prompt));
+        Greetings greetings = Greetings.collect(List.of(late, prompt), Tunnels.NONE);
 
         assertThat(greetings.awaitPrompt()).extracting(Greeting::url).containsExactly(prompt);
         asked.countDown();
@@ -128,7 +128,7 @@ class GreetingsTest {
     }
 
     private static Greeting greet(String url) {
-        return Greetings.collect(List.of(url)).awaitAll().get(0);
+        return Greetings.collect(List.of(url), Tunnels.NONE).awaitAll().get(0);
     }
 
     /** Starts a server that sends the text to one client and then closes; returns its URL. */

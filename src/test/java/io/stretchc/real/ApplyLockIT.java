@@ -156,7 +156,7 @@ final class ApplyLockIT {
 
     private static ClusterLock connectLock(int port, String user, String cluster, int run) throws Exception {
         var settings = new ConnectionSettings(List.of(url(port)), user, "secret");
-        return ClusterLock.connect(settings, Greetings.collect(settings.urls()), cluster, holder(run));
+        return ClusterLock.connect(settings, Greetings.collect(settings), cluster, holder(run));
     }
 
     private static ClusterLock.Holder holder(int run) {

@@ -3,11 +3,10 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.Hosts;
 import io.stretchc.driver.ServerRuntime;
-import io.stretchc.driver.ssh.HostException;
-import io.stretchc.driver.ssh.HostLock;
-import io.stretchc.driver.ssh.SshHosts;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -23,12 +22,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The hosts of one run of {@code apply}: their inspection, their lock and their checks. Only the ssh driver has any. */
+/** The hosts of one run of {@code apply}: their inspection, their lock and their checks. Only the ssh and Kubernetes drivers have any. */
 final class ApplyHosts implements AutoCloseable {
     private final Console console;
     private final Plan plan;
     private final LiveTopology topology;
-    private @Nullable HostLock lock;
+    private Hosts.@Nullable Lock lock;
 
     /** Begins to inspect the hosts. */
     ApplyHosts(Console console, Plan plan, LiveTopology declared, Path file) {
@@ -36,7 +35,7 @@ final class ApplyHosts implements AutoCloseable {
         this.plan = plan;
         if (LiveHosts.areUsedBy(declared)) {
             LiveHosts hosts = LiveHosts.inspect(console, declared.topology(), file.toString());
-            hosts.ssh()
+            hosts.hosts()
                     .addHosts(plan.scenario().former().stream()
                             .map(Scenario.Former::host)
                             .toList());
@@ -52,7 +51,7 @@ final class ApplyHosts implements AutoCloseable {
 
     /** Takes the lock of a plan that may begin while the cluster is down. */
     void lock() throws ApplyFailure {
-        SshHosts hosts = requireHosts().ssh();
+        Hosts hosts = requireHosts().hosts();
         try {
             lock = hosts.lock().orElseThrow(() -> ApplyFailure.refused(Reason.LOCK_HELD, """
                     another apply is working on the hosts

@@ -18,7 +18,6 @@ import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ProcessDriver;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.driver.ssh.SshDriver;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -104,7 +103,7 @@ record DriverFactory(
                 || topology.localCluster().isPresent()
                 || topology.hosts().isPresent()
                 || plan.steps().stream().anyMatch(s -> progress.isDone(s.id()))) {
-            return; // a lab and the ssh driver compile their own, and a resumed plan keeps its files
+            return; // a lab and a driver with hosts compile their own, and a resumed plan keeps its files
         }
         Set<ServerName> servers = plan.steps().stream()
                 .flatMap(s -> Stream.ofNullable(s.action().retaggedServer()))
@@ -152,7 +151,7 @@ record DriverFactory(
             Lifecycle lifecycle = topology.topology().source().lifecycle();
             return switch (lifecycle.kind()) {
                 case MANUAL -> manualDriver;
-                case SSH -> new SshDriver(topology.hosts().orElseThrow().ssh(), plan, planId, runName);
+                case SSH, KUBERNETES -> topology.hosts().orElseThrow().hosts().createDriver(plan, planId, runName);
                 case COMMAND ->
                     new CommandDriver(
                             lifecycle,

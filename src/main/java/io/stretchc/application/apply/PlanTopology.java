@@ -88,7 +88,7 @@ final class PlanTopology {
                 new ReplanCommand(options, plan, candidates.get(0), progress).forSameGoal());
     }
 
-    /** Adds the derived standby servers of the plan, and gives them configurations; a lab and the ssh driver compile their own. */
+    /** Adds the derived standby servers of the plan, and gives them configurations; a lab and a driver with hosts compile their own. */
     private LiveTopology withStandbys(LiveTopology topology) throws ApplyFailure {
         LiveTopology complete = topology.withStandbys(PlannedStandbys.of(plan, topology.topology()));
         if (complete.localCluster().isEmpty() && !LiveHosts.areUsedBy(complete) && !options.dryRun()) {

@@ -14,8 +14,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.FailureScope;
-import io.stretchc.driver.ssh.HostException;
-import io.stretchc.driver.ssh.ReturnChecks;
+import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
@@ -158,7 +157,7 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
     private Optional<Result> fenceIfStillPartitioned() {
         List<ServerLocation> lost = hosts.inventory().findUnfencedLostServers();
         try {
-            return !lost.isEmpty() && new ReturnChecks(hosts.ssh()).isPartitioned(lost.get(0))
+            return !lost.isEmpty() && hosts.hosts().isPartitioned(lost.get(0))
                     ? fence(lost, Cause.RETURNED)
                     : Optional.empty();
         } catch (HostException e) {

@@ -74,8 +74,11 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     public ClusterConnectionSettings findCredentials(Console console, @Nullable ResolvedTopology topology)
             throws CredentialsException {
         console.showActivity("Connecting");
-        ClusterConnectionSettings credentials =
-                new CredentialsSearch(this, console.environment(), topology).find(findLocalCluster(console, topology));
+        Optional<LocalCluster> lab = findLocalCluster(console, topology);
+        ClusterConnectionSettings credentials = new CredentialsSearch(this, console.environment(), topology).find(lab);
+        if (topology != null && lab.isEmpty()) {
+            credentials = credentials.with(console.podAccess().findTunnels(topology, credentials.system()));
+        }
         // ConnectionSettings.toString() shows the addresses and the kind of credentials, but no secret.
         LOG.debug("System account: {}, from {}", credentials.system(), credentials.origin());
         credentials.accounts().forEach((account, settings) -> LOG.debug("Account {}: {}", account, settings));

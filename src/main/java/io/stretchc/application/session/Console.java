@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param colour which of the two may use colours
  * @param localClusters the labs of this machine
  * @param waitIndicator shows what the command is waiting for
+ * @param podAccess keeps the command's port forwarding to pods
  */
 public record Console(
         PrintWriter out,
@@ -36,7 +37,8 @@ public record Console(
         Terminal colour,
         LocalClusters localClusters,
         Clock clock,
-        WaitIndicator waitIndicator)
+        WaitIndicator waitIndicator,
+        PodAccess podAccess)
         implements ProgressListener {
     private static final int MAX_ANSWER_BYTES = 256;
     private static final int DEFAULT_COLUMNS = 80;
@@ -59,7 +61,8 @@ public record Console(
                 colour,
                 localClusters,
                 clock,
-                new WaitIndicator(out, err, terminal, clock));
+                new WaitIndicator(out, err, terminal, clock),
+                new PodAccess(environment));
     }
 
     /** Starts a thread that keeps the wait indicator up to date, and returns this console. */
@@ -205,6 +208,7 @@ public record Console(
     }
 
     public Console withoutColour() {
-        return new Console(out, err, in, environment, terminal, Terminal.NONE, localClusters, clock, waitIndicator);
+        return new Console(
+                out, err, in, environment, terminal, Terminal.NONE, localClusters, clock, waitIndicator, podAccess);
     }
 }

@@ -14,6 +14,7 @@ import io.stretchc.driver.ssh.HostPreflight;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.hosts.HostWording;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -62,15 +63,18 @@ public record FailoverReadiness(LiveHosts hosts) {
                             .filter(InstalledServer::isManaged)
                             .isEmpty()) {
                 problems.add(Messages.format(
-                        "Server `%s` has no boot check, so it would start again after its site was declared lost.",
-                        server.name()));
+                        "Server `%s` %s, so it would start again after its site was declared lost.",
+                        server.name(), HostWording.of(topology.source()).unmanagedCause()));
             }
         }
         if (recovery instanceof PlanResult.Planned planned) {
-            new HostPreflight(hosts.ssh(), planned.plan())
-                    .check(planned.plan().steps()).stream()
-                            .filter(HostProblem::blocksApply)
-                            .forEach(problem -> problems.add(problem.describe()));
+            hosts
+                    .hosts()
+                    .createDriver(planned.plan(), "", "")
+                    .preflight(planned.plan().steps())
+                    .stream()
+                    .filter(HostProblem::blocksApply)
+                    .forEach(problem -> problems.add(problem.describe()));
         }
         return problems.stream().distinct().toList();
     }

@@ -42,7 +42,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
      * that an unreachable address costs its timeout only once.
      */
     public synchronized Greetings greetings(ConnectionSettings settings) {
-        return greetingsByUrls.computeIfAbsent(settings.urls(), Greetings::collect);
+        return greetingsByUrls.computeIfAbsent(settings.urls(), urls -> Greetings.collect(settings));
     }
 
     /** Starts to connect to these accounts concurrently, and returns at once. */

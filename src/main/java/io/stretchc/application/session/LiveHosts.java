@@ -16,8 +16,9 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.driver.ssh.HostException;
-import io.stretchc.driver.ssh.InstalledConfigurations;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.Hosts;
+import io.stretchc.driver.kubernetes.KubernetesHosts;
 import io.stretchc.driver.ssh.SshHosts;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.Lifecycle;
@@ -35,23 +36,21 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The hosts of a cluster that uses the {@code ssh} driver, for the duration of one command. */
+/** The hosts of a cluster whose driver manages them, for the duration of one command. */
 public final class LiveHosts implements AutoCloseable {
     private final Console console;
     private final ResolvedTopology topology;
-    private final SshHosts hosts;
-    private final InstalledConfigurations installed;
+    private final Hosts hosts;
 
-    private LiveHosts(Console console, ResolvedTopology topology, SshHosts hosts) {
+    private LiveHosts(Console console, ResolvedTopology topology, Hosts hosts) {
         this.console = console;
         this.topology = topology;
         this.hosts = hosts;
-        this.installed = new InstalledConfigurations(hosts);
     }
 
     /** Returns whether a topology has hosts to inspect. A lab replaces them. */
     public static boolean areUsedBy(LiveTopology topology) {
-        return topology.topology().source().lifecycle().kind() == Lifecycle.Kind.SSH
+        return topology.topology().source().lifecycle().managesHosts()
                 && topology.localCluster().isEmpty();
     }
 
@@ -71,6 +70,15 @@ public final class LiveHosts implements AutoCloseable {
      * @param file the topology file, against whose directory the paths of {@code lifecycle} are resolved
      */
     public static LiveHosts inspect(Console console, ResolvedTopology topology, String file) {
+        var compiler = new ConfigCompiler(Resources.templates());
+        Hosts hosts = topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES
+                ? new KubernetesHosts(topology, compiler, console.environment(), console.clock())
+                : inspectOverSsh(console, topology, compiler, file);
+        return new LiveHosts(console, topology, hosts);
+    }
+
+    private static Hosts inspectOverSsh(
+            Console console, ResolvedTopology topology, ConfigCompiler compiler, String file) {
         try {
             Path directory = Objects.requireNonNullElse(Path.of(file).getParent(), Path.of(""));
             String releases = topology.source().lifecycle().ssh().binaries();
@@ -81,8 +89,7 @@ public final class LiveHosts implements AutoCloseable {
                     releases == null ? null : directory.resolve(releases));
             var workstation =
                     new SshHosts.Workstation(console.environment(), directory, binaries::find, console.clock()::now);
-            return new LiveHosts(
-                    console, topology, new SshHosts(topology, new ConfigCompiler(Resources.templates()), workstation));
+            return new SshHosts(topology, compiler, workstation);
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(System.getProperty("java.io.tmpdir"), e);
         } catch (InvalidPathException e) {
@@ -91,7 +98,7 @@ public final class LiveHosts implements AutoCloseable {
         }
     }
 
-    public SshHosts ssh() {
+    public Hosts hosts() {
         return hosts;
     }
 
@@ -113,7 +120,7 @@ public final class LiveHosts implements AutoCloseable {
     public List<ServerLocation> findOutdated(ServerVersion version) {
         List<ServerModel> needed = new DerivedStandbys(topology, version).all();
         try {
-            return installed.findOutdated(version).stream()
+            return hosts.findUnprepared(version).stream()
                     .filter(server -> topology.backbone()
                             .all()
                             .anyMatch(model -> ServerLocation.of(model).equals(server)
@@ -128,13 +135,17 @@ public final class LiveHosts implements AutoCloseable {
     public InstalledState readInstalledState(ClusterSnapshot snapshot) {
         try {
             var files = new ArrayList<ServerConf>();
-            for (InstalledConfigurations.ConfigurationSource source : installed.findSources()) {
+            for (Hosts.ConfigurationSource source : hosts.findConfigurations()) {
                 files.add(read(source));
             }
             var secrets = new TreeMap<ServerName, List<ServerChange.ClassifiedChange>>();
-            for (InstalledConfigurations.ChangedSecret secret : installed.findChangedSecrets()) {
+            for (Hosts.ChangedSecret secret : hosts.findChangedSecrets()) {
                 secrets.computeIfAbsent(secret.server(), key -> new ArrayList<>())
                         .add(ServerChange.ClassifiedChange.ofSecret(secret.settingName(), secret.needsRestart()));
+            }
+            for (ServerName server : hosts.findOutdatedPods()) {
+                secrets.computeIfAbsent(server, key -> new ArrayList<>())
+                        .add(ServerChange.ClassifiedChange.ofPodTemplate());
             }
             return new InstalledState(files, secrets, findUndeclaredServers(snapshot));
         } catch (ConfException | HostException e) {
@@ -142,7 +153,7 @@ public final class LiveHosts implements AutoCloseable {
         }
     }
 
-    private ServerConf read(InstalledConfigurations.ConfigurationSource source) throws ConfException {
+    private ServerConf read(Hosts.ConfigurationSource source) throws ConfException {
         var reader = new ConfReader(source.files(), console.environment()::get);
         ConfBlock settings = reader.read(
                 source.path(), Objects.requireNonNullElse(source.files().text(source.path()), ""));
@@ -161,7 +172,7 @@ public final class LiveHosts implements AutoCloseable {
         if (undeclared.isEmpty()) {
             return List.of();
         }
-        hosts.addHosts(installed.findKnownHosts());
+        hosts.addKnownHosts();
         HostInventory inventory = inventory();
         return inventory
                 .servers()

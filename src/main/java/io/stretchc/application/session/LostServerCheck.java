@@ -9,6 +9,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Greeting;
 import io.stretchc.nats.Greetings;
+import io.stretchc.nats.Tunnels;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 public final class LostServerCheck {
     private final List<ProbeTarget> addresses;
     private final Greetings probes;
+    private final Tunnels tunnels;
 
     private record ProbeTarget(String url, ServerName server, SiteName site) {}
 
@@ -39,7 +41,8 @@ public final class LostServerCheck {
         var urls = new TreeSet<String>();
         addresses.forEach(p -> urls.add(p.url()));
         urls.addAll(credentials.system().urls());
-        this.probes = Greetings.collect(List.copyOf(urls));
+        this.tunnels = credentials.system().tunnels();
+        this.probes = Greetings.collect(List.copyOf(urls), tunnels);
     }
 
     /**
@@ -103,7 +106,7 @@ public final class LostServerCheck {
                 .flatMap(g -> g.announcedUrls().stream())
                 .filter(u -> probed.add(withoutScheme(u)))
                 .toList();
-        return Stream.concat(greetings.stream(), Greetings.collect(advertised).awaitAll().stream())
+        return Stream.concat(greetings.stream(), Greetings.collect(advertised, tunnels).awaitAll().stream())
                 .toList();
     }
 

@@ -56,13 +56,14 @@ final class PartitionSearch {
 
     /** Begins to probe the addresses of the credentials. */
     Greetings probeGiven() {
-        return Greetings.collect(credentials.system().urls());
+        return Greetings.collect(credentials.system());
     }
 
     /** Begins to probe the addresses that only the topology names. */
     Greetings probeOthers() {
         return Greetings.collect(
-                declaredUrls.stream().filter(url -> !isGiven(url)).toList());
+                declaredUrls.stream().filter(url -> !isGiven(url)).toList(),
+                credentials.system().tunnels());
     }
 
     /**

@@ -22,7 +22,9 @@ public record LifecycleChange(
     static List<LifecycleChange> between(Lifecycle before, Lifecycle after) {
         Map<String, List<String>> oldValues = valuesByKey(before);
         var changes = new ArrayList<LifecycleChange>();
-        valuesByKey(after).forEach((key, value) -> {
+        Map<String, List<String>> newValues = valuesByKey(after);
+        oldValues.keySet().forEach(key -> newValues.putIfAbsent(key, List.of()));
+        newValues.forEach((key, value) -> {
             List<String> old = oldValues.getOrDefault(key, List.of());
             if (!old.equals(value)) {
                 changes.add(new LifecycleChange(key, CommandRedaction.redact(old), CommandRedaction.redact(value)));
@@ -49,6 +51,10 @@ public record LifecycleChange(
         values.put("secrets", asValue(ssh.secrets()));
         values.put("binaries", asValue(ssh.binaries()));
         values.put("unit", asValue(ssh.unit()));
+        lifecycle.kubernetes().sites().forEach((site, target) -> {
+            values.put("sites." + site + ".context", asValue(target.context()));
+            values.put("sites." + site + ".namespace", asValue(target.namespace()));
+        });
         return values;
     }
 

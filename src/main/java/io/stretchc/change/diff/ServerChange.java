@@ -78,6 +78,13 @@ public record ServerChange(
                     new ReloadTable.Verdict(/* isReloadable= */ false, "a new binary needs a restart"));
         }
 
+        /** Returns the change of a pod that was created before its StatefulSet changed. */
+        public static ClassifiedChange ofPodTemplate() {
+            return new ClassifiedChange(
+                    SettingChange.changed("pod template", "(of the running pod)", "(of the StatefulSet)"),
+                    new ReloadTable.Verdict(/* isReloadable= */ false, "only a new pod gets a new template"));
+        }
+
         /** Returns the change of a variable or a file whose content must not be shown. */
         public static ClassifiedChange ofSecret(String name, boolean needsRestart) {
             String basis =

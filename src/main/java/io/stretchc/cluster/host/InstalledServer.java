@@ -19,7 +19,7 @@ public record InstalledServer(ServerLocation location, SiteName site, State stat
         AWAITING_FIRST_START,
         /** It runs only if a plan starts it: a standby server, or one that a plan has stopped. */
         IDLE,
-        /** Its unit is masked. */
+        /** Its unit is masked, or its pod has no configuration. */
         FENCED
     }
 

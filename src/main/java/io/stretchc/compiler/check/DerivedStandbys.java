@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.StandbyFactory;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
@@ -23,6 +24,7 @@ import java.util.Set;
  */
 public final class DerivedStandbys {
     private final ClusterModel cluster;
+    private final Lifecycle lifecycle;
     private final Map<SiteName, List<ServerModel>> byLostSite = new LinkedHashMap<>();
 
     /**
@@ -30,6 +32,7 @@ public final class DerivedStandbys {
      */
     public DerivedStandbys(ResolvedTopology topology, ServerVersion version) {
         ClusterModel backbone = topology.backbone();
+        lifecycle = topology.source().lifecycle();
         cluster = backbone.withStandbys(
                 backbone.standbys().stream().filter(r -> !r.isDerived()).toList());
         List<Site> sites = topology.source().sites();
@@ -77,7 +80,7 @@ public final class DerivedStandbys {
     }
 
     private List<ServerModel> deriveMissing(StandbyCoverage coverage, Site survivor) {
-        var factory = new StandbyFactory(cluster, survivor).avoidingNames(ServerModel.names(all()));
+        var factory = new StandbyFactory(cluster, survivor, lifecycle).avoidingNames(ServerModel.names(all()));
         Technique technique = Technique.bestOn(coverage.version());
         return switch (technique) {
             case ARBITER, NEW_SERVERS -> factory.newArbiters(coverage.serversNeeded(technique) - coverage.arbiters());

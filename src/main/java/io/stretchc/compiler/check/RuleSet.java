@@ -35,6 +35,7 @@ public final class RuleSet {
             new StorageRules(),
             new LimitRules(),
             new LameDuckRules(),
+            new KubernetesRules(),
             MappingRules::check,
             new DurabilityRules());
 

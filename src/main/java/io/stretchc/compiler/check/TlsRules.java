@@ -6,6 +6,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Topology;
 import java.util.List;
@@ -38,7 +39,7 @@ final class TlsRules implements Rule {
 
                     Add `tls.gateway`.""", subject);
         }
-        topology.clusters().forEach(c -> checkExposure(c, diagnostics));
+        topology.clusters().forEach(c -> checkExposure(c, source.lifecycle(), diagnostics));
         topology.clusters().forEach(c -> checkRoutesAreAdvertised(c, diagnostics));
         for (ClusterModel leaf : topology.leafClusters()) {
             leaf.path()
@@ -52,7 +53,7 @@ final class TlsRules implements Rule {
      * Reports exposed passwords and monitoring pages, if the other TLS settings of the cluster show that its network is
      * not trusted. Servers on a loopback address need no protection.
      */
-    private static void checkExposure(ClusterModel cluster, Diagnostics diagnostics) {
+    private static void checkExposure(ClusterModel cluster, Lifecycle lifecycle, Diagnostics diagnostics) {
         List<ServerModel> networkServers = cluster.servers().stream()
                 .filter(server -> !Machines.isLoopback(server.host()))
                 .toList();
@@ -72,6 +73,9 @@ final class TlsRules implements Rule {
 
                     Add `tls.client`, or use nkeys, which never send the secret.""", users);
         }
+        String remedy = lifecycle.kind() == Lifecycle.Kind.KUBERNETES
+                ? "Restrict the port with a NetworkPolicy. The chart's probes need it to stay open"
+                : "Set `monitor_listen` to an address that only your monitoring system can reach, such as `127.0.0.1`";
         for (ServerModel server : networkServers) {
             String listen = server.monitoring().listen() == null
                     ? server.listen()
@@ -81,8 +85,7 @@ final class TlsRules implements Rule {
                         Anyone who can reach server `%s` can read its monitoring endpoints, which have no
                         authentication.
 
-                        Set `monitor_listen` to an address that only your monitoring system can reach, such as
-                        `127.0.0.1`.""", server.name());
+                        %s.""", server.name(), remedy);
                 return;
             }
         }

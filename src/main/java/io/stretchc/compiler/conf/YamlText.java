@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a tree of maps, lists, strings, numbers and booleans as readable YAML: short values in flow style, others in
+ * Writes a tree of maps, lists, strings, numbers, booleans and null as readable YAML: short values in flow style, others in
  * block style. An entry whose key starts with {@code #} is written as a comment.
  */
 public final class YamlText {
@@ -47,7 +48,7 @@ public final class YamlText {
         }
     }
 
-    private void writeEntry(String start, String name, Object value, String indent) {
+    private void writeEntry(String start, String name, @Nullable Object value, String indent) {
         String flow = toFlowStyle(value);
         boolean forceBlockStyle =
                 needsBlockStyle(value) || (value instanceof Map<?, ?> m && indent.isEmpty() && !m.isEmpty());
@@ -83,14 +84,14 @@ public final class YamlText {
     }
 
     /** Returns whether a value contains comments or a list of maps, which flow style cannot show readably. */
-    private static boolean needsBlockStyle(Object value) {
+    private static boolean needsBlockStyle(@Nullable Object value) {
         return value instanceof Map<?, ?> map
                 ? map.entrySet().stream()
                         .anyMatch(e -> e.getKey().toString().startsWith("#") || needsBlockStyle(e.getValue()))
                 : value instanceof List<?> list && list.stream().anyMatch(Map.class::isInstance);
     }
 
-    private static String toFlowStyle(Object value) {
+    private static String toFlowStyle(@Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
             return map.isEmpty()
                     ? "{}"
@@ -101,7 +102,7 @@ public final class YamlText {
         if (value instanceof List<?> list) {
             return list.stream().map(YamlText::toFlowStyle).collect(Collectors.joining(", ", "[", "]"));
         }
-        return value instanceof String s ? toScalar(s) : value.toString();
+        return value instanceof String s ? toScalar(s) : String.valueOf(value);
     }
 
     private static String toScalar(String value) {

@@ -1,7 +1,9 @@
 package io.stretchc.compiler.resolve;
 
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.LeafCluster;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.RouteSeeds;
 import io.stretchc.language.topology.ServerName;
@@ -15,6 +17,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,17 @@ public record Resolver(Topology topology, Doubts doubts) {
      */
     public static ResolvedTopology resolve(Topology topology, List<Path> invalidPaths) {
         return new Resolver(topology, new Doubts(invalidPaths)).resolveTopology();
+    }
+
+    /** The defaults that depend on where a server runs. */
+    private record Platform(String host, boolean advertises, Ports ports, String storeDir) {
+        static final Platform MACHINE = new Platform("127.0.0.1", /* advertises= */ false, Ports.DEFAULT, "./{server}");
+
+        /** Standby servers are in no list of routes, so they tell each other the name that their certificate has. */
+        static Platform ofPod(Workload workload, KubernetesSettings.Target target) {
+            Ports ports = new Ports(Map.of("monitor", Workload.DEFAULT_MONITOR_PORT)).inheritFrom(Ports.DEFAULT);
+            return new Platform(workload.defaultHost(target), workload.isStandby(), ports, Workload.DEFAULT_STORE);
+        }
     }
 
     private ResolvedTopology resolveTopology() {
@@ -174,6 +189,11 @@ public record Resolver(Topology topology, Doubts doubts) {
             UniqueTag uniqueTag,
             Path path) {
         ServerSettings settings = spec.settings().inheritFrom(defaults);
+        Platform platform = site != null && topology.lifecycle().kind() == Lifecycle.Kind.KUBERNETES
+                ? Platform.ofPod(
+                        Workload.of(name, role),
+                        topology.lifecycle().kubernetes().targetOf(site.name()))
+                : Platform.MACHINE;
         Site tagSource = role.votesOnly() ? null : site;
         String dc = spec.dc() == null && tagSource != null ? tagSource.dc() : spec.dc();
         String region = spec.region() == null && tagSource != null ? tagSource.region() : spec.region();
@@ -196,12 +216,12 @@ public record Resolver(Topology topology, Doubts doubts) {
                 role,
                 siteName,
                 siteName,
-                settings.host() == null ? "127.0.0.1" : settings.host(),
+                Objects.requireNonNullElse(settings.host(), platform.host()),
                 settings.listen() == null ? "0.0.0.0" : settings.listen(),
-                settings.advertise() != null && settings.advertise(),
-                settings.ports().inheritFrom(Ports.DEFAULT),
+                Objects.requireNonNullElse(settings.advertise(), platform.advertises()),
+                settings.ports().inheritFrom(platform.ports()),
                 ServerModel.expandPlaceholders(
-                        settings.storeDir() == null ? "./{server}" : settings.storeDir(), storeOwner, siteName),
+                        Objects.requireNonNullElse(settings.storeDir(), platform.storeDir()), storeOwner, siteName),
                 settings.monitoring(),
                 settings.limits(),
                 settings.jetstream() == null || settings.jetstream(),

@@ -1,6 +1,7 @@
 package io.stretchc.compiler.resolve;
 
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
@@ -14,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Creates arbiters and stand-ins that the topology does not declare, on free ports of a host in one site. */
+/** Creates arbiters and stand-ins that the topology does not declare, on free ports of a host in one site, or as pods. */
 public final class StandbyFactory {
     private static final Pattern NUMBERED_NAME = Pattern.compile("(.*?)(\\d{1,6})");
     private static final Pattern GENERATION_SUFFIX = Pattern.compile("\\.\\d{1,3}$");
@@ -24,11 +25,13 @@ public final class StandbyFactory {
 
     private final ClusterModel cluster;
     private final Site site;
+    private final Lifecycle lifecycle;
     private final Set<String> usedNames = new LinkedHashSet<>();
     private final Set<String> usedSockets = new LinkedHashSet<>();
 
     /** Creates a factory for standbys that run in this site. */
-    public StandbyFactory(ClusterModel cluster, Site site) {
+    public StandbyFactory(ClusterModel cluster, Site site, Lifecycle lifecycle) {
+        this.lifecycle = lifecycle;
         this.cluster = cluster;
         this.site = site;
         cluster.all().forEach(server -> {
@@ -97,9 +100,12 @@ public final class StandbyFactory {
         return site.name().equals(server.site());
     }
 
+    static String withoutGeneration(String name) {
+        return GENERATION_SUFFIX.matcher(name).replaceFirst("");
+    }
+
     private String claimNextName(String name) {
-        String withoutGeneration =
-                GENERATION_SUFFIX.matcher(name).replaceFirst(""); // After us_3.1 comes us_4, not us_3.2.
+        String withoutGeneration = withoutGeneration(name); // After us_3.1 comes us_4, not us_3.2.
         Matcher matcher = NUMBERED_NAME.matcher(withoutGeneration);
         String base = matcher.matches() ? matcher.group(1) : withoutGeneration + "_";
         int number = matcher.matches() ? Integer.parseInt(matcher.group(2)) + 1 : 2;
@@ -142,8 +148,10 @@ public final class StandbyFactory {
     }
 
     private ServerModel createStandby(ServerModel template, ServerName name, Role role, List<String> tags) {
-        String defaultHost = site.defaults().host();
-        String host = isInSite(template) || defaultHost == null ? template.host() : defaultHost;
+        boolean isPod = lifecycle.kind() == Lifecycle.Kind.KUBERNETES;
+        String host = isPod
+                ? Workload.of(name, role).defaultHost(lifecycle.kubernetes().targetOf(site.name()))
+                : sharedHost(template);
         var ports = new TreeMap<>(template.ports().byPurpose());
         ports.keySet().retainAll(List.of("client", "cluster", "monitor", "gateway"));
         return new ServerModel(
@@ -153,9 +161,9 @@ public final class StandbyFactory {
                 site.name(),
                 host,
                 template.listen(),
-                template.advertise(),
+                isPod || template.advertise(),
                 new Ports(ports).mapNumbers(port -> claimFreePort(host, port)),
-                storeDirectory(template, name, role),
+                isPod ? template.storeDir() : storeDirectory(template, name, role),
                 template.monitoring(),
                 template.limits(),
                 /* votes= */ true,
@@ -164,6 +172,11 @@ public final class StandbyFactory {
                 template.extra(),
                 Path.ROOT,
                 /* hasSchemaErrors= */ false);
+    }
+
+    private String sharedHost(ServerModel template) {
+        String defaultHost = site.defaults().host();
+        return isInSite(template) || defaultHost == null ? template.host() : defaultHost;
     }
 
     private static String storeDirectory(ServerModel template, ServerName name, Role role) {

@@ -1,5 +1,6 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.Optional;
 import java.util.stream.Collectors;

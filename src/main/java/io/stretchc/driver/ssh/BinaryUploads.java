@@ -1,5 +1,6 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.driver.HostException;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.process.ProcessResult;

@@ -2,6 +2,7 @@ package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;

@@ -1,6 +1,7 @@
 package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
 
@@ -70,5 +71,9 @@ record HostLayout(String cluster) {
                         .count()
                 - 1;
         return "include \"" + "../".repeat(depth) + includedFile.substring(1) + "\"\n";
+    }
+
+    static String storeOf(CompiledServer server) {
+        return resolve(server.model().storeDir());
     }
 }

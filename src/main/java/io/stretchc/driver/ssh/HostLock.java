@@ -1,6 +1,8 @@
 package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.Hosts;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
@@ -11,7 +13,7 @@ import java.util.Optional;
  * Keeps two runs of {@code apply} apart while there is no cluster whose lock they could take. It is a file lock on a
  * host, which ends with the SSH session, and so also when this process is killed.
  */
-public final class HostLock implements AutoCloseable {
+public final class HostLock implements Hosts.Lock {
     /** The exit code of flock if another process holds the lock. */
     private static final int HELD_BY_OTHER = 75;
 
@@ -25,7 +27,7 @@ public final class HostLock implements AutoCloseable {
     }
 
     /** Acquires the lock; empty if another run holds it. */
-    static Optional<HostLock> acquire(SshTransport transport, String host, String cluster) throws HostException {
+    static Optional<Hosts.Lock> acquire(SshTransport transport, String host, String cluster) throws HostException {
         String file = "/run/stretchc-" + ServerLocation.toIdentifier(cluster) + "-apply.lock";
         try {
             Process session = transport.start(

@@ -1,6 +1,8 @@
 package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.HostProblem.Kind;
 import io.stretchc.language.topology.ServerName;
@@ -187,7 +189,7 @@ public final class HostPreflight {
                         Kind.STORE_EMPTY,
                         "The %s must start with its data, but `%s` has none. Check that the disk is mounted.",
                         location.describe(),
-                        server.store()));
+                        HostLayout.storeOf(server)));
             }
         }
         if (!location.role().votesOnly() && !plan.scenario().isPlannedFromHosts()) {
@@ -254,7 +256,7 @@ public final class HostPreflight {
                     Kind.FREE_SPACE,
                     "Only %s MiB are free for `/opt` or `%s`. Free at least %s MiB.",
                     freeMib,
-                    server.store(),
+                    HostLayout.storeOf(server),
                     MIN_FREE_MIB));
         }
         return problems.isEmpty() ? runTrial(host, server, revision.version(), revision) : problems;

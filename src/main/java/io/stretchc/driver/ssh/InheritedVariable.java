@@ -1,6 +1,7 @@
 package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.driver.CompiledServer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,8 +3,10 @@ package io.stretchc.driver.ssh;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.compiler.conf.ConfReader;
-import io.stretchc.language.topology.ServerName;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.Hosts.ChangedSecret;
+import io.stretchc.driver.Hosts.ConfigurationSource;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,15 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what the hosts have installed, and compares it with the topology and the secrets of this machine. */
-public record InstalledConfigurations(SshHosts hosts) {
-    /** A secret of a running server that differs on this machine. */
-    public record ChangedSecret(ServerName server, String settingName, boolean needsRestart) {}
-
-    /** The files of a server. */
-    public record ConfigurationSource(ServerName server, String path, ConfReader.IncludeSource files) {}
-
+record InstalledConfigurations(SshHosts hosts) {
     /** Returns the configuration files of the running regular servers whose hosts were inspected. */
-    public List<ConfigurationSource> findSources() {
+    List<ConfigurationSource> findSources() {
         var sources = new ArrayList<ConfigurationSource>();
         for (CompiledServer server : findRunningServers()) {
             ServerInspection installed =
@@ -54,7 +50,7 @@ public record InstalledConfigurations(SshHosts hosts) {
         }
     }
 
-    public List<ChangedSecret> findChangedSecrets() throws HostException {
+    List<ChangedSecret> findChangedSecrets() throws HostException {
         var changes = new ArrayList<ChangedSecret>();
         for (CompiledServer server : findRunningServers()) {
             SecretTransfer.findAll(server, hosts.report(server.host()), hosts.secrets()).stream()
@@ -78,7 +74,7 @@ public record InstalledConfigurations(SshHosts hosts) {
      * Returns the servers on inspected hosts that need to be prepared: standby servers that are not installed as the
      * topology and this version require, and servers in service whose units or boot checks are out of date.
      */
-    public List<ServerLocation> findOutdated(ServerVersion version) throws HostException {
+    List<ServerLocation> findOutdated(ServerVersion version) throws HostException {
         var outdated = new ArrayList<ServerLocation>();
         for (CompiledServer server : hosts.servers()) {
             Optional<HostReport> host = hosts.findReport(server.host());
@@ -104,7 +100,7 @@ public record InstalledConfigurations(SshHosts hosts) {
     }
 
     /** Returns the hosts that the installed servers know from earlier topologies. */
-    public List<String> findKnownHosts() {
+    List<String> findKnownHosts() {
         return hosts.servers().stream()
                 .flatMap(server -> hosts.findReport(server.host()).stream()
                         .flatMap(host -> host.server(server.location()).knownHosts().stream()))

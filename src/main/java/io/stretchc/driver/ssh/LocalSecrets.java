@@ -1,5 +1,7 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;

@@ -4,6 +4,8 @@ import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.HostProblem.Kind;
 import io.stretchc.language.topology.ServerName;

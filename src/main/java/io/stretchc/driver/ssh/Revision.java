@@ -2,6 +2,8 @@ package io.stretchc.driver.ssh;
 
 import io.stretchc.compiler.compile.ConfText;
 import io.stretchc.compiler.files.FileChange;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
 import io.stretchc.driver.ssh.SecretTransfer.Policy;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.steps.Action;

@@ -2,6 +2,7 @@ package io.stretchc.driver.ssh;
 
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.HostProblem.Kind;
 import io.stretchc.language.topology.Password;

@@ -1,5 +1,7 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,8 @@ package io.stretchc.driver.ssh;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;

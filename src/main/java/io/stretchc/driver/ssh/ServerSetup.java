@@ -4,6 +4,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonText;
@@ -43,7 +44,7 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 serverUnit(),
                 BOOT_CHECK,
                 server.model().role().title(),
-                server.store(),
+                HostLayout.storeOf(server),
                 String.valueOf(findWitnesses()));
         return Sha256.hex(
                 text.lines().filter(line -> !line.strip().startsWith("#")).collect(Collectors.joining("\n")));
@@ -62,7 +63,7 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
         script.call("write_setting", "name", location.server())
                 .call("write_setting", "role", location.role().title())
                 .call("write_setting", "site", String.valueOf(server.model().declaredSite()))
-                .call("write_setting", "store", server.store())
+                .call("write_setting", "store", HostLayout.storeOf(server))
                 .call("write_setting", "hosts", listHosts());
         findWitnesses()
                 .ifPresentOrElse(

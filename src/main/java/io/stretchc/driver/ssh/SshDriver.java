@@ -6,6 +6,8 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.TagsLine;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Capability;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.ServerFile;
 import io.stretchc.driver.ServerRuntime;
@@ -155,7 +157,7 @@ public final class SshDriver implements ServerRuntime {
                 addSetupTo(script, server, report);
             }
             if (action.needsEmptyStore()) {
-                script.call("set_aside_store", server.store());
+                script.call("set_aside_store", HostLayout.storeOf(server));
             }
             ProcessResult result = run(location, script.call("start_server", epoch));
             if (action.role() == Role.STAND_IN) {

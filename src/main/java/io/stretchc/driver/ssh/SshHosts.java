@@ -8,12 +8,17 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.CommandTranscript;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.Hosts;
+import io.stretchc.driver.ServerRuntime;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
 /** The hosts of a cluster. All are inspected in parallel from the start, so that only those who need one wait for it. */
-public final class SshHosts implements AutoCloseable {
+public final class SshHosts implements Hosts {
     private static final int MAX_PARALLEL_HOSTS = 32;
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -86,11 +91,13 @@ public final class SshHosts implements AutoCloseable {
     }
 
     /** Begins to inspect further hosts, such as those of servers that the topology no longer has. */
+    @Override
     public void addHosts(Collection<String> hosts) {
         hosts.forEach(host -> reports.computeIfAbsent(host, key -> threads.submit(() -> inspect(host))));
     }
 
     /** Waits until every host is inspected, or has turned out to be unreachable. */
+    @Override
     public HostInventory inventory() {
         var inspected = new TreeMap<String, HostState>();
         var unreachable = new TreeMap<String, String>();
@@ -105,7 +112,8 @@ public final class SshHosts implements AutoCloseable {
     }
 
     /** Locks the first inspected host for this run; empty if another run holds that lock. */
-    public Optional<HostLock> lock() throws HostException {
+    @Override
+    public Optional<Lock> lock() throws HostException {
         SortedMap<String, HostState> inspected = inventory().hosts();
         if (inspected.isEmpty()) {
             throw new HostException("No host is reachable.");
@@ -114,6 +122,7 @@ public final class SshHosts implements AutoCloseable {
     }
 
     /** Inspects all hosts again. */
+    @Override
     public void refreshAll() {
         List.copyOf(reports.keySet()).forEach(host -> reports.put(host, threads.submit(() -> inspect(host))));
     }
@@ -148,7 +157,7 @@ public final class SshHosts implements AutoCloseable {
             setupOf(server)
                     .findUnmanagedUnit()
                     .ifPresent(unit -> script.call("inspect_unmanaged_server", instance, unit));
-            script.call("inspect_store", instance, server.store());
+            script.call("inspect_store", instance, HostLayout.storeOf(server));
         }
         hosted.stream()
                 .flatMap(server -> server.files().stream())
@@ -244,6 +253,36 @@ public final class SshHosts implements AutoCloseable {
                 source.cluster().isFencingEnabled(),
                 source.lifecycle().ssh(),
                 server);
+    }
+
+    @Override
+    public void addKnownHosts() {
+        addHosts(new InstalledConfigurations(this).findKnownHosts());
+    }
+
+    @Override
+    public List<ConfigurationSource> findConfigurations() {
+        return new InstalledConfigurations(this).findSources();
+    }
+
+    @Override
+    public List<ChangedSecret> findChangedSecrets() throws HostException {
+        return new InstalledConfigurations(this).findChangedSecrets();
+    }
+
+    @Override
+    public List<ServerLocation> findUnprepared(ServerVersion version) throws HostException {
+        return new InstalledConfigurations(this).findOutdated(version);
+    }
+
+    @Override
+    public boolean isPartitioned(ServerLocation server) throws HostException {
+        return new ReturnChecks(this).isPartitioned(server);
+    }
+
+    @Override
+    public ServerRuntime createDriver(Plan plan, String planId, String runName) {
+        return new SshDriver(this, plan, planId, runName);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;

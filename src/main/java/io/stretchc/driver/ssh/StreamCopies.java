@@ -1,7 +1,7 @@
 package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
-import io.stretchc.language.topology.ServerName;
+import io.stretchc.driver.HostException;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
@@ -25,7 +25,7 @@ record StreamCopies(SshHosts hosts, Plan plan, String runName) {
     /** Copies the streams, and describes the result. */
     String copy(ServerLocation server) throws HostException {
         String store = hosts.report(server.host()).store(server).path();
-        List<String> atRisk = findDirectoriesAtRisk(server.server());
+        List<String> atRisk = plan.streamDirectoriesAtRisk(server.server());
         ReportSection measured = ReportSection.parse(hosts.query(
                         server.host(),
                         hosts.newScript().callWithAll("measure_streams", prepend(List.of(store), atRisk))))
@@ -61,14 +61,6 @@ record StreamCopies(SshHosts hosts, Plan plan, String runName) {
 
     static Duration timeoutFor(long sizeKib) {
         return BASE_TIMEOUT.plusSeconds(sizeKib / SLOWEST_KIB_PER_SECOND);
-    }
-
-    private List<String> findDirectoriesAtRisk(ServerName server) {
-        return plan.losses().stream()
-                .filter(loss ->
-                        !loss.impact().keepsAllMessages() && loss.survivors().contains(server))
-                .map(loss -> "jetstream/" + loss.account() + "/streams/" + loss.stream())
-                .toList();
     }
 
     private static List<String> prepend(List<String> first, Collection<String> rest) {

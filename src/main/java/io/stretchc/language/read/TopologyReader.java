@@ -4,6 +4,7 @@ import io.stretchc.language.syntax.SourceNode;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.ClusterSpec;
 import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.LeafCluster;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Limits;
@@ -26,6 +27,7 @@ import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UniqueTag;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,6 +234,7 @@ public final class TopologyReader {
             case "process" -> Lifecycle.Kind.PROCESS;
             case "command" -> Lifecycle.Kind.COMMAND;
             case "ssh" -> Lifecycle.Kind.SSH;
+            case "kubernetes" -> Lifecycle.Kind.KUBERNETES;
             default -> Lifecycle.Kind.MANUAL;
         };
         return new Lifecycle(
@@ -244,7 +247,19 @@ public final class TopologyReader {
                 fields.getStrings("install"),
                 fields.getStrings("revert"),
                 fields.getStrings("set_aside"),
-                readSshSettings(fields));
+                readSshSettings(fields),
+                readKubernetesSettings(fields.child("sites")));
+    }
+
+    private static KubernetesSettings readKubernetesSettings(Fields sites) {
+        var targets = new TreeMap<SiteName, KubernetesSettings.Target>();
+        for (String name : sites.keys()) {
+            Fields site = sites.child(name);
+            targets.put(
+                    new SiteName(name),
+                    new KubernetesSettings.Target(site.getString("context"), site.getString("namespace")));
+        }
+        return new KubernetesSettings(targets);
     }
 
     private static SshSettings readSshSettings(Fields fields) {

@@ -3,7 +3,7 @@ package io.stretchc.language.topology;
 import java.util.List;
 
 /**
- * How {@code apply} operates servers: manually, as local processes, through commands, or over SSH. Each command is a list of
+ * How {@code apply} operates servers: manually, as local processes, through commands, over SSH, or on Kubernetes. Each command is a list of
  * arguments; if it is empty, the operation becomes a manual step.
  */
 public record Lifecycle(
@@ -16,8 +16,9 @@ public record Lifecycle(
         List<String> install,
         List<String> revert,
         List<String> setAside,
-        SshSettings ssh) {
-    /** Creates a lifecycle that does not use SSH. */
+        SshSettings ssh,
+        KubernetesSettings kubernetes) {
+    /** Creates a lifecycle that uses neither SSH nor Kubernetes. */
     public Lifecycle(
             Kind kind,
             List<String> start,
@@ -28,7 +29,18 @@ public record Lifecycle(
             List<String> install,
             List<String> revert,
             List<String> setAside) {
-        this(kind, start, stop, copy, reload, deploy, install, revert, setAside, SshSettings.DEFAULT);
+        this(
+                kind,
+                start,
+                stop,
+                copy,
+                reload,
+                deploy,
+                install,
+                revert,
+                setAside,
+                SshSettings.DEFAULT,
+                KubernetesSettings.DEFAULT);
     }
 
     /** The default: every operation is a manual step. */
@@ -37,6 +49,11 @@ public record Lifecycle(
 
     /** The placeholders that differ between servers of one host. */
     private static final List<String> SERVER_PLACEHOLDERS = List.of("{server}", "{config}", "{store}");
+
+    /** Returns whether the driver inspects the hosts or pods of servers, and installs their configurations itself. */
+    public boolean managesHosts() {
+        return kind == Kind.SSH || kind == Kind.KUBERNETES;
+    }
 
     /** Returns whether {@code stop} or {@code start} cannot tell the servers of one host apart. */
     public boolean assumesOneServerPerHost() {
@@ -54,6 +71,7 @@ public record Lifecycle(
         MANUAL,
         PROCESS,
         COMMAND,
-        SSH
+        SSH,
+        KUBERNETES
     }
 }

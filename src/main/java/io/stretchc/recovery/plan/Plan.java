@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
@@ -151,6 +152,15 @@ public record Plan(
                     .forEach(task -> states.putIfAbsent(new StreamId(account.id(), task.stream()), task.state()));
         }
         return states;
+    }
+
+    /** Returns the directories, within the store of a server, of the streams whose messages are at risk. */
+    public List<String> streamDirectoriesAtRisk(ServerName server) {
+        return losses.stream()
+                .filter(loss ->
+                        !loss.impact().keepsAllMessages() && loss.survivors().contains(server))
+                .map(loss -> "jetstream/" + loss.account() + "/streams/" + loss.stream())
+                .toList();
     }
 
     /** Returns the interest streams that get new replicas, which can discard unconsumed messages. */

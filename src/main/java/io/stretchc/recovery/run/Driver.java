@@ -92,12 +92,12 @@ public interface Driver {
         return false;
     }
 
-    /** Installs servers on their hosts without starting them. Only plans for the {@code ssh} driver have this step. */
+    /** Installs servers on their hosts without starting them. Only plans for a driver with hosts have this step. */
     default Outcome prepare(PrepareServers action) {
         return new Outcome.Failed("This driver cannot prepare hosts.");
     }
 
-    /** Stops servers and keeps them from starting. Only plans for the {@code ssh} driver have this step. */
+    /** Stops servers and keeps them from starting. Only plans for a driver with hosts have this step. */
     default Outcome fence(FenceServers action) {
         return new Outcome.Failed("This driver cannot fence servers.");
     }

@@ -57,7 +57,7 @@ public sealed interface HostAction extends Action {
         }
     }
 
-    /** Stops servers and masks their units. Their stores stay as they are. */
+    /** Stops servers and keeps them from starting. Their stores stay as they are. */
     @JsonTypeName("fence_servers")
     record FenceServers(
             @JsonProperty("servers") List<ServerLocation> fencedServers,

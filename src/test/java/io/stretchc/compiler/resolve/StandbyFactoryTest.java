@@ -144,7 +144,7 @@ class StandbyFactoryTest {
                 .filter(s -> s.name().text().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new StandbyFactory(topology.backbone(), site);
+        return new StandbyFactory(topology.backbone(), site, topology.source().lifecycle());
     }
 
     private static List<String> names(List<ServerModel> servers) {

@@ -7,6 +7,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.recovery.plan.LostSite;

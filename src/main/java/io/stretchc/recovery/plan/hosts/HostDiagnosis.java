@@ -112,10 +112,10 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
         if (hosts.isEmpty()) {
             return Optional.empty();
         }
-        String remedy = scenario.isFirstDeployment()
-                ? "Make all hosts reachable, then run this command again."
-                : "Make all hosts reachable, then run this command again. To start without a site that is down, add"
-                        + " `--lost SITE` or `--unavailable SITE`.";
+        String remedy = HostWording.of(topology.source()).reachAllHosts()
+                + (scenario.isFirstDeployment()
+                        ? ""
+                        : " To start without a site that is down, add `--lost SITE` or `--unavailable SITE`.");
         return Optional.of(Refusal.ofLiteral(
                 Reason.HOST_UNREACHABLE, """
                 Cannot start the cluster: %s could not be inspected. [That host|Those hosts] may hold data, or run \
@@ -170,11 +170,14 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
                 .map(server -> server.host() + ":"
                         + inventory.findData(server).orElseThrow().path())
                 .toList();
-        return Refusal.of(Reason.UNMANAGED_STORE, """
+        return Refusal.of(
+                Reason.UNMANAGED_STORE,
+                """
                 Cannot deploy a new cluster: the hosts have data or servers of an existing one. Stores with data: %s.
 
-                To keep that cluster, start its servers with their own systemd unit, and set `lifecycle.unit` to adopt \
-                them. Otherwise, move the stores away.""", stores);
+                %s""",
+                stores,
+                HostWording.of(topology.source()).adoptExistingCluster());
     }
 
     private List<ServerLocation> findServersWithData() {

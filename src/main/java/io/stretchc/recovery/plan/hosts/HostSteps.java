@@ -70,8 +70,12 @@ public record HostSteps(
 
     /** Returns a plan that only fences servers. */
     public Plan planFencing(List<ServerLocation> servers, FenceServers.Cause cause) {
-        Plan empty = emptyPlan("The servers are stopped and masked, and keep their stores. Then run `plan` again.");
+        Plan empty = emptyPlan(wording().fencingStrategy());
         return with(empty, empty.scenario(), List.of(fenceStep(servers, cause)), List.of());
+    }
+
+    private HostWording wording() {
+        return HostWording.of(input.topology().source());
     }
 
     private Plan emptyPlan(String strategy) {
@@ -117,11 +121,9 @@ public record HostSteps(
                 || snapshot.streams().stream().anyMatch(stream -> stream.hasMember(model.name()));
     }
 
-    private static Step fenceStep(List<ServerLocation> servers, FenceServers.Cause cause) {
+    private Step fenceStep(List<ServerLocation> servers, FenceServers.Cause cause) {
         String reason = switch (cause) {
-            case FAILOVER ->
-                "A lost server must not serve again. The reachable hosts record the loss. A lost host"
-                        + " that is down starts no server when it boots, and the next plan fences it.";
+            case FAILOVER -> wording().fencingInFailover();
             case RETURNED -> "These servers were declared lost, and their hosts are reachable again.";
             case PARTITIONED -> "These servers still run, and can acknowledge messages that a failover would lose.";
         };
@@ -134,8 +136,8 @@ public record HostSteps(
                 List.of(),
                 TIMEOUT,
                 stopsService ? Risk.IRREVERSIBLE : Risk.SAFE,
-                stopsService ? null : "a plan that starts a server also unmasks it",
-                new ByHand("on each reachable host, stop the server and mask its systemd unit"),
+                stopsService ? null : wording().undoFencing(),
+                new ByHand(wording().fencingByHand()),
                 reason);
     }
 
@@ -196,7 +198,7 @@ public record HostSteps(
         return plan.scenario() instanceof Scenario.Upgrade upgrade ? upgrade.to() : plan.version();
     }
 
-    private static Optional<Step> prepareStep(
+    private Optional<Step> prepareStep(
             String id, List<ServerLocation> servers, ServerVersion version, Scenario scenario) {
         if (servers.isEmpty()) {
             return Optional.empty();
@@ -209,10 +211,8 @@ public record HostSteps(
                 TIMEOUT,
                 Risk.SAFE,
                 "nothing to undo: no server is started or restarted",
-                new ByHand("on each host, install nats-server " + version
-                        + " with the server's systemd unit, configuration, secrets and certificates"),
-                "Each server gets its own binary and configuration. Standby servers are installed in advance, so that a"
-                        + " failover only has to start them."));
+                new ByHand(wording().preparationByHand(version)),
+                wording().preparationReason()));
     }
 
     private static Plan with(Plan plan, Scenario scenario, List<Step> steps, List<String> warnings) {

@@ -4,6 +4,10 @@ import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
@@ -66,6 +70,42 @@ record OldStores(PlanInput input, HostInventory inventory) {
     }
 
     private String describeDownload(KeptStore store) {
+        return switch (HostWording.of(input.topology().source())) {
+            case SYSTEMD -> describeDownloadOverSsh(store);
+            case KUBERNETES -> describeDownloadFromPod(store);
+        };
+    }
+
+    private String describeDownloadFromPod(KeptStore store) {
+        SiteName site = input.topology()
+                .backbone()
+                .all()
+                .filter(model -> ServerLocation.of(model).isSameInstance(store.server()))
+                .findFirst()
+                .map(ServerModel::declaredSite)
+                .orElse(null);
+        String pod = Workload.of(store.server().server(), store.server().role()).pod();
+        List<String> command = input.topology()
+                .source()
+                .lifecycle()
+                .kubernetes()
+                .targetOf(site)
+                .kubectl(List.of(
+                        "exec",
+                        pod,
+                        "-c",
+                        PodLayout.CONTAINER,
+                        "--",
+                        "tar",
+                        "-C",
+                        store.path(),
+                        "-cf",
+                        "-",
+                        "jetstream"));
+        return ShellWord.joinQuoted(command.toArray(String[]::new));
+    }
+
+    private String describeDownloadOverSsh(KeptStore store) {
         SshSettings ssh = input.topology().source().lifecycle().ssh();
         String port = ssh.port() == null ? "" : "-p " + ssh.port() + " ";
         String user = ssh.user() == null ? "" : ssh.user() + "@";

@@ -1,10 +1,10 @@
-package io.stretchc.driver.ssh;
+package io.stretchc.driver;
 
 import io.stretchc.language.diag.StretchcException;
 
 /** A host cannot be reached, or an operation on it has failed. The message is for the operator, and has no secret. */
-public final class HostException extends StretchcException {
-    HostException(String message) {
+public class HostException extends StretchcException {
+    public HostException(String message) {
         super(Kind.UNREACHABLE, message);
     }
 }

@@ -1,4 +1,4 @@
-package io.stretchc.driver.ssh;
+package io.stretchc.driver;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.ConfigCompiler;
@@ -11,6 +11,7 @@ import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Tag;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -21,11 +22,11 @@ import java.util.stream.IntStream;
  * The configuration of a server, and what it needs besides on its host.
  *
  * @param variables the environment variables that it reads
- * @param includes the secret files that it includes, by their paths within a revision
+ * @param includes the secret files that it includes, by their paths relative to the directory of the cluster
  * @param files the certificates, keys and credentials that it refers to, by their paths in the configuration
  * @param definesVariables whether it includes a file at the top level, which may define the variables instead
  */
-record CompiledServer(
+public record CompiledServer(
         ServerModel model,
         String configuration,
         String accounts,
@@ -40,7 +41,7 @@ record CompiledServer(
     private static final String JWT_PREFIX = "eyJ";
 
     /** Compiles the servers and the standby servers that have a host. */
-    static List<CompiledServer> compileAll(ClusterModel cluster, ConfigCompiler compiler) {
+    public static List<CompiledServer> compileAll(ClusterModel cluster, ConfigCompiler compiler) {
         List<ServerModel> models = cluster.all().filter(ServerModel::isDeclared).toList();
         List<ConfigFile> configurations = compiler.servers(cluster, ServerModel::isDeclared);
         String accounts = compiler.accounts(cluster).text();
@@ -54,7 +55,7 @@ record CompiledServer(
         ConfReader reader = ConfReader.forCompiled(accounts, variable -> null);
         ConfBlock settings;
         try {
-            settings = reader.read(HostLayout.CONFIGURATION, configuration);
+            settings = reader.read(model.configPath(), configuration);
         } catch (ConfException e) {
             throw new IllegalStateException("a compiled configuration cannot be read", e);
         }
@@ -66,7 +67,8 @@ record CompiledServer(
         });
         var includes = new TreeSet<String>();
         reader.missingIncludes()
-                .forEach(path -> includes.add(HostLayout.resolve("/", path).substring(1)));
+                .forEach(path -> includes.add(
+                        Path.of("/").resolve(path).normalize().toString().substring(1)));
         return new CompiledServer(
                 model,
                 configuration,
@@ -77,19 +79,15 @@ record CompiledServer(
                 settings.containsKey("include"));
     }
 
-    ServerLocation location() {
+    public ServerLocation location() {
         return ServerLocation.of(model);
     }
 
-    String host() {
+    public String host() {
         return model.host();
     }
 
-    String store() {
-        return HostLayout.resolve(model.storeDir());
-    }
-
-    String configurationWith(List<String> tags) {
+    public String configurationWith(List<String> tags) {
         return Tag.areEquivalent(tags, model.tags())
                 ? configuration
                 : TagsLine.withTags(configuration, tags).orElseThrow();

@@ -1,0 +1,113 @@
+package io.stretchc.compiler.check;
+
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Path;
+import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.Topology;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/** Checks that the servers of a topology with the Kubernetes driver can be pods of StatefulSets. */
+final class KubernetesRules implements Rule {
+    @Override
+    public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        if (topology.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES) {
+            return;
+        }
+        checkSites(topology.source(), diagnostics);
+        List<ServerModel> servers = topology.backbone()
+                .all()
+                .filter(server -> server.role() != Role.REPLACEMENT && !server.hasSchemaErrors())
+                .toList();
+        servers.stream().filter(server -> !Workload.canRun(server)).forEach(server -> reportName(server, diagnostics));
+        checkStores(servers, diagnostics);
+        checkMonitoring(topology.backbone().servers(), diagnostics);
+        checkHostsDiffer(servers, diagnostics);
+        checkReleases(servers.stream().filter(Workload::canRun).toList(), diagnostics);
+    }
+
+    private static void checkSites(Topology topology, Diagnostics diagnostics) {
+        for (SiteName site :
+                new TreeSet<>(topology.lifecycle().kubernetes().sites().keySet())) {
+            if (topology.site(site).isEmpty()) {
+                diagnostics.add(
+                        Code.TP116, Path.ROOT.child("lifecycle").child("sites").child(site.text()), """
+                        The topology has no site `%s`.
+
+                        Use the name of a site under `sites`.""", site);
+            }
+        }
+    }
+
+    private static void reportName(ServerModel server, Diagnostics diagnostics) {
+        diagnostics.add(Code.TP116, server.path(), """
+                The %s `%s` cannot run on Kubernetes, which does not allow its name.
+
+                Name it like a pod, such as `east-0`: a short name in lower case, a hyphen and a number.""", server.role().title(), server.name());
+    }
+
+    private static void checkStores(List<ServerModel> servers, Diagnostics diagnostics) {
+        servers.stream()
+                .filter(server -> !server.storeDir().startsWith("/"))
+                .findFirst()
+                .ifPresent(server -> diagnostics.add(Code.TP116, server.path(), """
+                        Server `%s` would lose its data with its pod: its `store_dir` is relative, and so not on a volume.
+
+                        Remove `store_dir`, or set an absolute path.""", server.name()));
+    }
+
+    private static void checkMonitoring(List<ServerModel> servers, Diagnostics diagnostics) {
+        servers.stream()
+                .filter(server -> server.monitoring().listen() != null
+                        && Machines.isLoopback(server.monitoring().listen()))
+                .findFirst()
+                .ifPresent(server -> diagnostics.add(Code.TP116, server.path(), """
+                        Kubernetes would keep restarting server `%s`: its probes cannot reach a monitoring port on loopback.
+
+                        Remove `monitor_listen`.""", server.name()));
+    }
+
+    private static void checkHostsDiffer(List<ServerModel> servers, Diagnostics diagnostics) {
+        var byHost = new HashMap<String, ServerModel>();
+        for (ServerModel server : servers) {
+            ServerModel other = byHost.putIfAbsent(server.host(), server);
+            if (other != null) {
+                diagnostics.add(Code.TP116, server.path(), """
+                        `%s` and `%s` have the same host, but each is a pod with an address of its own.
+
+                        Remove `host` to use the pod's DNS name, or give each server another.""", other.name(), server.name());
+                return;
+            }
+        }
+    }
+
+    private static void checkReleases(List<ServerModel> servers, Diagnostics diagnostics) {
+        var firstByRelease = new HashMap<String, ServerModel>();
+        for (ServerModel server : servers) {
+            String release = Workload.of(server).statefulSet();
+            ServerModel first = firstByRelease.putIfAbsent(release, server);
+            if (first != null && !canShareTemplate(first, server)) {
+                diagnostics.add(Code.TP116, server.path(), """
+                        `%s` and `%s` are pods of the StatefulSet `%s`, but differ in their site, ports, monitoring or
+                        `store_dir`.
+
+                        Give them the same values, or rename one so that it belongs to another release.""", first.name(), server.name(), release);
+            }
+        }
+    }
+
+    private static boolean canShareTemplate(ServerModel first, ServerModel second) {
+        return Objects.equals(first.site(), second.site())
+                && first.ports().equals(second.ports())
+                && first.monitoring().equals(second.monitoring())
+                && first.storeDir().equals(second.storeDir());
+    }
+}

@@ -1,0 +1,99 @@
+package io.stretchc.compiler.compile;
+
+import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.language.topology.SiteName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * How a pod of the Kubernetes driver finds its configuration. The Helm values and the driver both build on this.
+ *
+ * <p>Each site has a Secret with one file for each pod that is to run a server. The container waits until its file
+ * exists. So removing the file fences a server, whatever Helm does, and the driver can reach the store of a pod before
+ * its server starts.
+ */
+public record PodLayout(String cluster, SiteName site) {
+    public static final String CONTAINER = "nats";
+    public static final String VOLUME = "stretchc";
+    public static final String DIRECTORY = "/etc/stretchc";
+    public static final String PID_FILE = "/var/run/nats/nats.pid";
+
+    /** If this file exists when a pod is deleted, its server stops at once instead of in lame duck mode. */
+    public static final String PLANNED_STOP_FILE = "/var/run/nats/planned-stop";
+
+    private static final String START_SCRIPT = "trap 'exit 0' TERM;"
+            + " [ -e \"$1\" ] || echo 'Waiting until stretchc apply starts a server in this pod.';"
+            + " until [ -e \"$1\" ]; do sleep 1 & wait; done;"
+            + " exec nats-server --config \"$1\" --pid " + PID_FILE;
+    private static final String STOP_SCRIPT = "[ -e " + PLANNED_STOP_FILE + " ] || [ ! -e " + PID_FILE + " ]"
+            + " || nats-server --signal ldm=" + PID_FILE;
+
+    private static final String ACCOUNTS_INCLUDE = "include \"../accounts.conf\"";
+    private static final Pattern INCLUDE_DIRECTORY = Pattern.compile("(?m)^(\\s*include\\s+\"?)[^\"\\s]*/");
+
+    /** Returns the Secret with the configurations, which stretchc owns. */
+    public String serversSecret() {
+        return Workload.toObjectName(cluster + "-" + site + "-servers");
+    }
+
+    /** Returns the Secret with the environment variables of the servers, which the user owns. */
+    public String variablesSecret() {
+        return Workload.toObjectName(cluster + "-variables");
+    }
+
+    /** Returns the Secret with included files, certificates and keys, which the user owns. */
+    public String filesSecret() {
+        return Workload.toObjectName(cluster + "-files");
+    }
+
+    public static String fileOf(String pod) {
+        return pod + ".conf";
+    }
+
+    /** Joins a compiled configuration and its accounts in one file. A Secret has no subdirectories for includes. */
+    public static String flatten(String configuration, String accounts) {
+        String joined = configuration.replace(ACCOUNTS_INCLUDE, accounts.stripTrailing());
+        Matcher includes = INCLUDE_DIRECTORY.matcher(joined);
+        return includes.replaceAll("$1");
+    }
+
+    /** Returns the fields that replace those of the chart's container. */
+    public Map<String, Object> containerFields() {
+        return object(
+                "command", List.of("sh", "-c", START_SCRIPT),
+                "args", arguments(),
+                "envFrom", List.of(Map.of("secretRef", optionalSecret(variablesSecret()))),
+                "lifecycle", Map.of("preStop", Map.of("exec", Map.of("command", List.of("sh", "-c", STOP_SCRIPT)))));
+    }
+
+    /** Returns the arguments of the container, by which the driver recognizes a pod that it can operate. */
+    public static List<String> arguments() {
+        return List.of("stretchc", DIRECTORY + "/" + fileOf("$(POD_NAME)"));
+    }
+
+    public Map<String, Object> volume() {
+        List<Object> sources = List.of(
+                Map.of("secret", optionalSecret(serversSecret())), Map.of("secret", optionalSecret(filesSecret())));
+        return object("name", VOLUME, "projected", Map.of("sources", sources));
+    }
+
+    public static Map<String, Object> volumeMount() {
+        return object("name", VOLUME, "mountPath", DIRECTORY);
+    }
+
+    private static Map<String, Object> optionalSecret(String name) {
+        return object("name", name, "optional", true);
+    }
+
+    /** Returns a map that keeps the order of its keys and values, which alternate. */
+    static Map<String, Object> object(Object... keysAndValues) {
+        var object = new LinkedHashMap<String, Object>();
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            object.put(keysAndValues[i].toString(), keysAndValues[i + 1]);
+        }
+        return object;
+    }
+}

@@ -1,0 +1,77 @@
+package io.stretchc.driver;
+
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.Plan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The machines or pods on which a driver runs servers, for the duration of one command. Their inspection begins when
+ * the object is created, and changes nothing.
+ */
+public interface Hosts extends AutoCloseable {
+
+    /** The files of a server. */
+    record ConfigurationSource(ServerName server, String path, ConfReader.IncludeSource files) {}
+
+    /** A secret of a running server that differs on this machine. */
+    record ChangedSecret(ServerName server, String settingName, boolean needsRestart) {}
+
+    /** Excludes other runs of {@code apply} while the cluster itself cannot. */
+    interface Lock extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Waits until every host is inspected, or has turned out to be unreachable. */
+    HostInventory inventory();
+
+    /** Inspects every host again. */
+    void refreshAll();
+
+    /** Also inspects these hosts, which the topology no longer has. */
+    default void addHosts(Collection<String> hosts) {}
+
+    /** Also inspects the hosts that the installed servers know from earlier topologies. */
+    default void addKnownHosts() {}
+
+    /** Takes the lock; empty if another run holds it. */
+    Optional<Lock> lock() throws HostException;
+
+    /** Returns the configuration files of the running regular servers whose hosts were inspected. */
+    List<ConfigurationSource> findConfigurations();
+
+    default List<ChangedSecret> findChangedSecrets() throws HostException {
+        return List.of();
+    }
+
+    /** Returns the running servers whose pods were created from an earlier template, and need a restart. */
+    default List<ServerName> findOutdatedPods() {
+        return List.of();
+    }
+
+    /** Returns the servers that need to be prepared for a version of nats-server. */
+    default List<ServerLocation> findUnprepared(ServerVersion version) throws HostException {
+        return List.of();
+    }
+
+    /** Returns whether the host of a server is known not to reach the running servers of other sites. */
+    default boolean isPartitioned(ServerLocation server) throws HostException {
+        return false;
+    }
+
+    /**
+     * Creates the driver for a plan.
+     *
+     * @param runName names the directory of store backups
+     */
+    ServerRuntime createDriver(Plan plan, String planId, String runName);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,111 @@
+package io.stretchc.driver.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.driver.HostException;
+import io.stretchc.language.topology.KubernetesSettings.Target;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.ShellWord;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs {@code kubectl} for one namespace. It brings the contexts and login plug-ins of the operator. Timeouts apply to
+ * the process, because {@code --request-timeout} keeps kubectl from using the service account of a pod.
+ */
+record Kubectl(Map<String, String> environment, Target target) {
+    /** A failover waits this long for the API of a lost site. */
+    static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Runs a command. Secrets belong in the input, since other processes can read the arguments. */
+    ProcessResult attempt(List<String> arguments, String input, Duration timeout) {
+        return new ProcessRunner(environment)
+                .exchange(
+                        command(arguments), new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), timeout);
+    }
+
+    List<String> command(List<String> arguments) {
+        var command = new ArrayList<>(target.kubectl(arguments));
+        command.set(0, new ProcessRunner(environment).locate(command.get(0)));
+        return command;
+    }
+
+    /** Runs a command that must succeed, and returns its output. */
+    @CanIgnoreReturnValue
+    String run(List<String> arguments, String input, Duration timeout) throws HostException {
+        ProcessResult result = attempt(arguments, input, timeout);
+        if (!result.isSuccess()) {
+            throw failure(arguments.get(0), result);
+        }
+        return result.out();
+    }
+
+    HostException failure(String verb, ProcessResult result) {
+        return new HostException(
+                result.ending() == ProcessResult.Ending.NOT_STARTED
+                        ? "Cannot run `kubectl` on this machine. Install it, and put it on the PATH."
+                        : describe(verb) + " failed: " + result.failureReason() + ".");
+    }
+
+    /** Reads objects by {@code KIND/NAME}, and leaves out those that do not exist. */
+    List<JsonNode> get(Collection<String> objects) throws HostException {
+        var arguments = new ArrayList<>(List.of("get", "--ignore-not-found", "--output=json"));
+        arguments.addAll(objects);
+        JsonNode result = JsonText.parseOrMissing(run(arguments, "", READ_TIMEOUT));
+        if (result.has("items")) {
+            return result.path("items").valueStream().toList();
+        }
+        return result.isObject() ? List.of(result) : List.of();
+    }
+
+    Optional<JsonNode> find(String object) throws HostException {
+        return get(List.of(object)).stream().findFirst();
+    }
+
+    /** Creates an object without a resource version, or replaces exactly the version that it has. */
+    ProcessResult save(JsonNode object) {
+        String verb = object.path("metadata").has("resourceVersion") ? "replace" : "create";
+        return attempt(List.of(verb, "--validate=false", "--filename=-"), JsonText.toLine(object), WRITE_TIMEOUT);
+    }
+
+    /** Creates or updates objects that stretchc owns. */
+    void apply(JsonNode objects) throws HostException {
+        run(
+                List.of("apply", "--server-side", "--field-manager=stretchc", "--validate=false", "--filename=-"),
+                JsonText.toLine(objects),
+                WRITE_TIMEOUT);
+    }
+
+    /** Asks Kubernetes to delete objects, without waiting until they are gone. */
+    void delete(String... objects) throws HostException {
+        var arguments = new ArrayList<>(List.of("delete", "--ignore-not-found", "--wait=false"));
+        arguments.addAll(List.of(objects));
+        run(arguments, "", WRITE_TIMEOUT);
+    }
+
+    void annotate(String object, String annotation) throws HostException {
+        run(List.of("annotate", "--overwrite", object, annotation), "", WRITE_TIMEOUT);
+    }
+
+    /** Returns a command for the operator in backticks. It is never abbreviated, as a value in a message would be. */
+    String describe(String... arguments) {
+        String command = ShellWord.joinQuoted(target.kubectl(List.of(arguments)).toArray(String[]::new));
+        return "`" + Messages.escapeControls(command) + "`";
+    }
+
+    /** Returns a sentence with the command that shows why a pod does not run. */
+    String describeDiagnosis(String pod) {
+        return "For the cause, run " + describe("describe", "pod", pod) + ".";
+    }
+}

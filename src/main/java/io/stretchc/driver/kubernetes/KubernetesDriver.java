@@ -1,0 +1,392 @@
+package io.stretchc.driver.kubernetes;
+
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.TagsLine;
+import io.stretchc.driver.Capability;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.ServerFile;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.kubernetes.ServersSecret.Entry;
+import io.stretchc.driver.kubernetes.ServersSecret.Status;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.Trait;
+import io.stretchc.recovery.steps.UpgradeServer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Operates servers in pods. A server starts when its file appears in the Secret of its site, and restarts when its pod
+ * is deleted. Each operation reads the site first, and is safe to repeat.
+ */
+final class KubernetesDriver implements ServerRuntime {
+    private final KubernetesHosts hosts;
+    private final Plan plan;
+    private final String planId;
+    private final String runName;
+
+    private interface Locator {
+        ServerPod locate() throws HostException;
+    }
+
+    private interface Operation {
+        String run(ServerPod server, KubernetesSite.Objects objects) throws HostException;
+    }
+
+    KubernetesDriver(KubernetesHosts hosts, Plan plan, String planId, String runName) {
+        this.hosts = hosts;
+        this.plan = plan;
+        this.planId = planId;
+        this.runName = runName;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(Capability.values());
+    }
+
+    @Override
+    public List<HostProblem> preflight(List<Step> steps) {
+        return new KubernetesPreflight(hosts, plan).check(steps);
+    }
+
+    @Override
+    public Outcome prepare(PrepareServers action) {
+        for (ServerLocation location : action.preparedServers()) {
+            Outcome outcome = attempt(
+                    () -> ServerPod.of(location.server(), location.role(), hosts),
+                    (server, objects) -> prepare(server, objects, action));
+            if (!(outcome instanceof Outcome.Acted)) {
+                return outcome;
+            }
+        }
+        return new Outcome.Acted(
+                Messages.format("Prepared the pods of %s.", ServerLocation.names(action.preparedServers())));
+    }
+
+    /** The pod of a running release does not read its file, but the next one does. */
+    private String prepare(ServerPod server, KubernetesSite.Objects objects, PrepareServers action)
+            throws HostException {
+        if (objects.secret().entry(server.pod()).isEmpty()) {
+            String configuration = server.configuration();
+            Status status = action.isFirstDeployment() ? Status.AWAITING_FIRST_START : Status.STARTED;
+            server.site().update(secret -> {
+                secret.setEntry(server.pod(), Entry.of(server.location(), status, 0));
+                if (status == Status.STARTED) {
+                    secret.setFile(server.pod(), configuration);
+                }
+            });
+        }
+        return "";
+    }
+
+    @Override
+    public Outcome fence(FenceServers action) {
+        try {
+            return new Outcome.Acted(new KubernetesFencing(hosts, action).fence());
+        } catch (HostException e) {
+            return new Outcome.Failed(e.getMessage());
+        }
+    }
+
+    @Override
+    public Outcome start(StartServer action) {
+        return attempt(action, (server, objects) -> {
+            boolean hasFile = objects.secret().file(server.pod()).isPresent();
+            if (hasFile
+                    && server.findEntry(objects.secret())
+                            .filter(entry -> !hosts.isLost(entry))
+                            .isEmpty()) {
+                throw new HostException(Messages.format("""
+                        Pod `%s` still has the configuration of another server, or of one that was declared lost. Create
+                        a new plan, which fences it first.""", server.pod()));
+            }
+            if (server.workload().isStandby()
+                    && objects.statefulSet(server.workload()).isEmpty()) {
+                Release release = Release.findNear(server, hosts);
+                applyStandby(server, release, release.runningPod().template().image());
+            }
+            if (!hasFile) {
+                startInWaitingPod(server, objects.secret(), action.needsEmptyStore() ? Store.EMPTY : Store.KEPT);
+            }
+            awaitServer(server, control(server).awaitRunning());
+            return "Started " + server.describe() + ".";
+        });
+    }
+
+    private enum Store {
+        EMPTY,
+        KEPT
+    }
+
+    /** A server that keeps its store also keeps the file that it was stopped with. */
+    private void startInWaitingPod(ServerPod server, ServersSecret before, Store store) throws HostException {
+        control(server).awaitRunning();
+        if (server.shell().runsServer()) {
+            // Its file was removed, but the run that did so ended before it had deleted the pod.
+            control(server).deleteAndAwaitEnd();
+            control(server).awaitRunning();
+        }
+        long epoch = hosts.epoch();
+        String directory = server.compiled().model().storeDir();
+        if (store == Store.EMPTY) {
+            server.shell().setAside(directory, SiteInspection.setAsidePath(directory, epoch));
+        }
+        Optional<String> kept = before.previousFile(server.pod())
+                .filter(text -> store == Store.KEPT && server.findEntry(before).isPresent());
+        String configuration = kept.isPresent() ? kept.get() : server.configuration();
+        server.site().update(secret -> {
+            secret.setFile(server.pod(), configuration);
+            secret.setEntry(server.pod(), Entry.of(server.location(), Status.STARTED, epoch));
+        });
+        server.shell().syncFile(configuration);
+    }
+
+    private static void applyStandby(ServerPod server, Release release, String image) throws HostException {
+        var manifests =
+                new StandbyManifests(server.compiled().model(), server.site().layout(), release.statefulSet(), image);
+        server.site().kubectl().apply(manifests.toList());
+    }
+
+    @Override
+    public Outcome stop(StopServer action) {
+        return attempt(action, (server, objects) -> {
+            Optional<Entry> entry = objects.secret().entry(server.pod());
+            if (entry.isPresent() && !entry.get().is(server.location())) {
+                return Messages.format(
+                        "Pod `%s` no longer runs %s.",
+                        server.pod(), server.location().describe());
+            }
+            server.site().update(secret -> {
+                secret.removeFile(server.pod());
+                secret.setEntry(
+                        server.pod(),
+                        Entry.of(
+                                server.location(),
+                                Status.STOPPED,
+                                entry.map(Entry::epoch).orElse(0L)));
+            });
+            if (!server.workload().isStandby()) {
+                control(server).deleteAndAwaitEnd();
+                return "Stopped " + server.describe() + ".";
+            }
+            String name = server.workload().statefulSet();
+            control(server).stopAndAwaitEnd("statefulset/" + name, "service/" + name);
+            return "Stopped " + server.describe() + ". Its volume claim is kept.";
+        });
+    }
+
+    @Override
+    public Outcome restart(RestartServer action, boolean isReachable) {
+        return attempt(action, (server, objects) -> {
+            var unused = requireFile(server, objects);
+            replacePod(server);
+            return "Restarted " + server.describe() + ".";
+        });
+    }
+
+    /** Helm owns the image, so the new version comes with the next pod, and the driver cannot roll it back. */
+    @Override
+    public Outcome upgrade(UpgradeServer action, boolean isReachable) {
+        return attempt(action, (server, objects) -> {
+            String installed = requireFile(server, objects);
+            if (action.usesFeatureFlag()) {
+                install(server, objects, ServerFile.withFeatureFlag(installed));
+            }
+            if (server.workload().isStandby()) {
+                Release release = Release.findNear(server, hosts);
+                applyStandby(server, release, release.statefulSet().template().image());
+            }
+            replacePod(server);
+            return "Upgraded " + server.describe() + ".";
+        });
+    }
+
+    @Override
+    public Outcome retag(RetagServer action) {
+        return attempt(action, (server, objects) -> {
+            String installed = requireFile(server, objects);
+            install(
+                    server,
+                    objects,
+                    TagsLine.withTags(installed, action.tags())
+                            .orElseGet(() -> TagsLine.overrideTags(installed, action.tags())));
+            return "Set the tags of " + server.describe() + ".";
+        });
+    }
+
+    @Override
+    public Outcome configure(ConfigureServer action, boolean isReachable) {
+        return attempt(action, (server, objects) -> {
+            var unused = requireFile(server, objects);
+            String configuration = server.configurationWith(action.tags());
+            install(server, objects, configuration);
+            if (!action.restart()) {
+                return "Installed the new configuration of " + server.describe() + ".";
+            }
+            try {
+                replacePod(server);
+            } catch (ServerDownException e) {
+                throw rollBack(server, configuration, e);
+            }
+            return "Reconfigured and restarted " + server.describe() + ".";
+        });
+    }
+
+    private HostException rollBack(ServerPod server, String rejected, HostException failure) throws HostException {
+        ServersSecret before = server.site().read().secret();
+        if (before.previousFile(server.pod())
+                .filter(text -> !text.equals(rejected))
+                .isEmpty()) {
+            return failure;
+        }
+        server.site().update(secret -> {
+            secret.restorePreviousFile(server.pod());
+            secret.entry(server.pod()).ifPresent(entry -> secret.setEntry(server.pod(), entry.withRollback(planId)));
+        });
+        replacePod(server);
+        return new HostException(
+                failure.getMessage() + "\nIt was rolled back, and runs with its previous configuration.");
+    }
+
+    @Override
+    public boolean mayRollBack() {
+        return true;
+    }
+
+    @Override
+    public boolean wasRolledBack(Action action) {
+        if (!action.is(Trait.CONFIGURES_SERVER)) {
+            return false;
+        }
+        try {
+            ServerPod server = ServerPod.of(action, hosts);
+            return server.findEntry(hosts.inspection(server.site()).objects().secret())
+                    .filter(entry -> planId.equals(entry.rolledBackBy()))
+                    .isPresent();
+        } catch (HostException e) {
+            return true; // Without the Secret, the restart proves nothing.
+        }
+    }
+
+    @Override
+    public Outcome reload(ServerName name) {
+        return attempt(() -> ServerPod.runningAs(name, hosts), (server, objects) -> {
+            server.shell().reload();
+            return "Reloaded the server.";
+        });
+    }
+
+    @Override
+    public boolean revert(ServerName name) {
+        Outcome outcome = attempt(() -> ServerPod.runningAs(name, hosts), (server, objects) -> {
+            String previous = objects.secret()
+                    .previousFile(server.pod())
+                    .orElseThrow(() -> new HostException("There is no previous configuration."));
+            server.site().update(secret -> secret.restorePreviousFile(server.pod()));
+            awaitFileIfRunning(server, objects, previous);
+            return "";
+        });
+        return outcome instanceof Outcome.Acted;
+    }
+
+    /** The copy stays on the volume: it is quick, and outlasts a Job that runs this command. */
+    @Override
+    public Outcome copy(ServerName name) {
+        return attempt(() -> ServerPod.runningAs(name, hosts), (server, objects) -> {
+            String store = server.compiled().model().storeDir();
+            String target = store + "/copy." + runName;
+            List<String> atRisk = plan.streamDirectoriesAtRisk(name);
+            try {
+                return Messages.format(
+                        "Backed up %s of %s [stream|streams] at risk to `%s` in pod `%s`.",
+                        server.shell().copy(store, atRisk, target), atRisk.size(), target, server.pod());
+            } catch (HostException e) {
+                throw new HostException("Cannot back up the store of " + server.describe() + ". " + e.getMessage()
+                        + " To continue without a copy, pass `--no-copy-stores`.");
+            }
+        });
+    }
+
+    private static String requireFile(ServerPod server, KubernetesSite.Objects objects) throws HostException {
+        return objects.secret()
+                .file(server.pod())
+                .filter(text -> server.findEntry(objects.secret()).isPresent())
+                .orElseThrow(() -> new HostException(Messages.format(
+                        """
+                        The Secret `%s` has no configuration for %s. Create a new plan, which starts or adopts it.""",
+                        server.site().layout().serversSecret(),
+                        server.location().describe())));
+    }
+
+    private static void install(ServerPod server, KubernetesSite.Objects objects, String configuration)
+            throws HostException {
+        server.site().update(secret -> {
+            secret.setFile(server.pod(), configuration);
+            secret.entry(server.pod()).ifPresent(entry -> secret.setEntry(server.pod(), entry.withRollback(null)));
+        });
+        awaitFileIfRunning(server, objects, configuration);
+    }
+
+    /** This also precedes a restart: a kubelet that has not seen the change would give the new pod the old file. */
+    private static void awaitFileIfRunning(ServerPod server, KubernetesSite.Objects objects, String configuration)
+            throws HostException {
+        if (objects.pod(server.workload())
+                .filter(pod -> pod.isRunning() && pod.template().isManaged())
+                .isPresent()) {
+            server.shell().awaitFile(configuration);
+        }
+    }
+
+    private void replacePod(ServerPod server) throws HostException {
+        control(server).deleteAndAwaitEnd();
+        awaitServer(server, control(server).awaitContainer());
+    }
+
+    private void awaitServer(ServerPod server, Pod pod) throws HostException {
+        if (!pod.isRunning()
+                || !server.shell()
+                        .awaitListener(server.compiled().model().ports().client())) {
+            throw new ServerDownException("The " + server.describe() + " did not come up. The end of its log:\n"
+                    + control(server)
+                            .readLog()
+                            .lines()
+                            .map(line -> "  " + Messages.escapeControls(line))
+                            .collect(Collectors.joining("\n")));
+        }
+    }
+
+    private PodControl control(ServerPod server) {
+        return new PodControl(server.site(), server.pod(), hosts.clock());
+    }
+
+    private Outcome attempt(Action action, Operation operation) {
+        return attempt(() -> ServerPod.of(action, hosts), operation);
+    }
+
+    private Outcome attempt(Locator locator, Operation operation) {
+        try {
+            ServerPod server = locator.locate();
+            try {
+                return new Outcome.Acted(operation.run(server, server.site().read()));
+            } finally {
+                hosts.refresh(server.site()); // Later steps must find the server as it is now.
+            }
+        } catch (HostException e) {
+            return new Outcome.Failed(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package io.stretchc.driver.kubernetes;
+
+import static io.stretchc.driver.kubernetes.SiteInspection.workloadOf;
+
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.HostState;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.Hosts;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+
+/** The pods of a cluster that uses the Kubernetes driver. Each site is inspected by itself, so none delays another. */
+public final class KubernetesHosts implements Hosts {
+    private final ClusterModel cluster;
+    private final Clock clock;
+    private final List<KubernetesSite> sites = new ArrayList<>();
+    private final Map<SiteName, Future<SiteInspection>> inspections = new ConcurrentHashMap<>();
+    private final ExecutorService threads = Threads.growingPool("kubernetes");
+
+    public KubernetesHosts(
+            ResolvedTopology topology, ConfigCompiler compiler, Map<String, String> environment, Clock clock) {
+        this.cluster = topology.backbone();
+        this.clock = clock;
+        KubernetesSettings settings = topology.source().lifecycle().kubernetes();
+        var servers = new TreeMap<SiteName, List<CompiledServer>>();
+        for (CompiledServer server : CompiledServer.compileAll(cluster, compiler)) {
+            servers.computeIfAbsent(Objects.requireNonNull(server.model().declaredSite()), site -> new ArrayList<>())
+                    .add(server);
+        }
+        servers.forEach((site, ofSite) -> sites.add(new KubernetesSite(
+                new Kubectl(environment, settings.targetOf(site)), new PodLayout(cluster.name(), site), ofSite)));
+        refreshAll();
+    }
+
+    ClusterModel cluster() {
+        return cluster;
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    List<KubernetesSite> sites() {
+        return sites;
+    }
+
+    @Override
+    public void refreshAll() {
+        sites.forEach(this::refresh);
+    }
+
+    /** Begins to inspect a site again. */
+    void refresh(KubernetesSite site) {
+        inspections.put(site.name(), threads.submit(() -> SiteInspection.of(site)));
+    }
+
+    /** Returns the latest inspection of a site, or throws why it failed. */
+    SiteInspection inspection(KubernetesSite site) throws HostException {
+        return Threads.await(
+                Objects.requireNonNull(inspections.get(site.name())),
+                HostException.class,
+                () -> new HostException("Interrupted."));
+    }
+
+    /** Returns the inspections of the sites whose API is reachable. */
+    List<SiteInspection> reachableSites() {
+        var reachable = new ArrayList<SiteInspection>();
+        for (KubernetesSite site : sites) {
+            try {
+                reachable.add(inspection(site));
+            } catch (HostException e) {
+                // The inventory has the reason.
+            }
+        }
+        return reachable;
+    }
+
+    /** Returns the latest epoch in which each server was declared lost, according to any reachable site. */
+    Map<String, Long> losses() {
+        var losses = new TreeMap<String, Long>();
+        reachableSites()
+                .forEach(site -> site.objects()
+                        .secret()
+                        .losses()
+                        .forEach((server, epoch) -> losses.merge(server, epoch, Math::max)));
+        return losses;
+    }
+
+    long epoch() {
+        long latestStart = reachableSites().stream()
+                .flatMap(site -> site.objects().secret().entries().values().stream())
+                .mapToLong(ServersSecret.Entry::epoch)
+                .reduce(0, Math::max);
+        return losses().values().stream().reduce(latestStart, Math::max);
+    }
+
+    boolean isLost(ServersSecret.Entry entry) {
+        return losses().getOrDefault(entry.location().instance(), 0L) > entry.epoch();
+    }
+
+    @Override
+    public HostInventory inventory() {
+        var inspected = new TreeMap<String, HostState>();
+        var unreachable = new TreeMap<String, String>();
+        for (KubernetesSite site : sites) {
+            try {
+                SiteInspection inspection = inspection(site);
+                for (ServerLocation server : inspection.occupants()) {
+                    inspection
+                            .describeUnreachable(server, losses())
+                            .ifPresentOrElse(
+                                    reason -> unreachable.put(server.host(), reason),
+                                    () -> inspected.put(server.host(), inspection.stateOfHost(server, epoch())));
+                }
+            } catch (HostException e) {
+                site.servers().forEach(server -> unreachable.put(server.host(), e.getMessage()));
+            }
+        }
+        return new HostInventory(inspected, unreachable);
+    }
+
+    @Override
+    public Optional<Lock> lock() throws HostException {
+        List<KubernetesSite> reachable =
+                reachableSites().stream().map(SiteInspection::site).toList();
+        if (reachable.isEmpty()) {
+            throw new HostException("The Kubernetes API of no site is reachable.");
+        }
+        return LeaseLock.acquire(reachable, clock);
+    }
+
+    /** A pod that is not adopted yet runs the chart's configuration, of which only the server's reports are known. */
+    @Override
+    public List<ConfigurationSource> findConfigurations() {
+        var sources = new ArrayList<ConfigurationSource>();
+        for (SiteInspection site : reachableSites()) {
+            for (ServerLocation server : findRunningRegularServers(site)) {
+                Pod pod = site.objects().pod(workloadOf(server)).orElseThrow();
+                String path = PodLayout.fileOf(pod.name());
+                site.objects()
+                        .secret()
+                        .file(pod.name())
+                        .filter(text -> pod.template().isManaged())
+                        .ifPresent(text -> sources.add(new ConfigurationSource(
+                                server.server(), path, file -> file.equals(path) ? text : null)));
+            }
+        }
+        return sources;
+    }
+
+    /** A template with another image is left to an upgrade, which restarts the servers in another order. */
+    @Override
+    public List<ServerName> findOutdatedPods() {
+        var outdated = new ArrayList<ServerName>();
+        for (SiteInspection site : reachableSites()) {
+            for (ServerLocation server : findRunningRegularServers(site)) {
+                Workload workload = workloadOf(server);
+                Pod pod = site.objects().pod(workload).orElseThrow();
+                boolean isOutdated = site.objects()
+                        .statefulSet(workload)
+                        .filter(set -> !set.isCurrent(pod)
+                                && set.template().image().equals(pod.template().image()))
+                        .isPresent();
+                if (isOutdated || !pod.template().isManaged()) {
+                    outdated.add(server.server());
+                }
+            }
+        }
+        return outdated;
+    }
+
+    private static List<ServerLocation> findRunningRegularServers(SiteInspection site) {
+        return site.occupants().stream()
+                .filter(server -> !server.role().votesOnly() && site.runsServer(workloadOf(server)))
+                .filter(server -> site.site().servers().stream()
+                        .anyMatch(declared -> declared.location().equals(server)))
+                .toList();
+    }
+
+    @Override
+    public ServerRuntime createDriver(Plan plan, String planId, String runName) {
+        return new KubernetesDriver(this, plan, planId, runName);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

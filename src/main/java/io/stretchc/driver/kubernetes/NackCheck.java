@@ -1,0 +1,104 @@
+package io.stretchc.driver.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.driver.HostException;
+import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Trait;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Checks whether a NACK controller would undo a plan. It restores the placement and the replicas of a stream from its
+ * resource, and creates a missing stream empty. A resource does not name a NATS account, so streams match by name.
+ */
+record NackCheck(Kubectl kubectl) {
+    private static final String API_GROUP = "jetstream.nats.io";
+    private static final List<String> RESOURCES = List.of("streams", "keyvalues", "objectstores");
+    private static final String CONTROLLER = "jetstream-controller";
+
+    /** Returns whether an action sends a configuration of its stream. Moving a replica leaves that as it is. */
+    static boolean conflictsWithResource(Action action) {
+        return action.stream() != null
+                && (action.is(Trait.RECREATES_STREAM)
+                        || action.destinationTags().isPresent()
+                        || action.configuredReplicas().isPresent()
+                        || !action.settingChanges().isEmpty());
+    }
+
+    /** Returns the conflict and its remedy; empty if there is none. */
+    Optional<String> findConflict(List<Action> actions) throws HostException {
+        List<String> installed = kubectl.run(
+                        List.of("api-resources", "--api-group=" + API_GROUP, "--output=name"), "", Kubectl.READ_TIMEOUT)
+                .lines()
+                .filter(name -> RESOURCES.contains(name.replace("." + API_GROUP, "")))
+                .toList();
+        if (installed.isEmpty()) {
+            return Optional.empty();
+        }
+        List<JsonNode> resources = listEverywhere(String.join(",", installed));
+        List<String> streams = actions.stream()
+                .filter(action -> resources.stream().anyMatch(resource -> wouldUndo(resource, action)))
+                .map(action -> Objects.requireNonNull(action.stream()).name())
+                .distinct()
+                .toList();
+        if (streams.isEmpty()) {
+            return Optional.empty();
+        }
+        String pauseCommands = listEverywhere("deployments").stream()
+                .filter(NackCheck::isWritingController)
+                .map(this::describePause)
+                .collect(Collectors.joining(" and "));
+        return pauseCommands.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Messages.format("""
+                A NACK controller would undo the changes of %s. Pause it with""", streams) + " " + pauseCommands
+                        + ". Start it again after the failback, or once its resources match the streams.");
+    }
+
+    private List<JsonNode> listEverywhere(String kinds) throws HostException {
+        String output =
+                kubectl.run(List.of("get", kinds, "--all-namespaces", "--output=json"), "", Kubectl.READ_TIMEOUT);
+        return JsonText.parseOrMissing(output).path("items").valueStream().toList();
+    }
+
+    /** {@code preventUpdate} does not keep the controller from creating a stream before its restore. */
+    private static boolean wouldUndo(JsonNode resource, Action action) {
+        JsonNode spec = resource.path("spec");
+        String stream = switch (resource.path("kind").asText()) {
+            case "KeyValue" -> "KV_" + spec.path("bucket").asText();
+            case "ObjectStore" -> "OBJ_" + spec.path("bucket").asText();
+            default -> spec.path("name").asText();
+        };
+        return stream.equals(Objects.requireNonNull(action.stream()).name())
+                && (action.is(Trait.RECREATES_STREAM)
+                        || !spec.path("preventUpdate").asBoolean());
+    }
+
+    private static boolean isWritingController(JsonNode deployment) {
+        return deployment.at("/spec/replicas").asInt() > 0
+                && deployment
+                        .at("/spec/template/spec/containers")
+                        .valueStream()
+                        .anyMatch(NackCheck::runsWritingController);
+    }
+
+    private static boolean runsWritingController(JsonNode container) {
+        boolean isController = container.path("image").asText().contains(CONTROLLER)
+                || JsonText.texts(container.path("command")).stream().anyMatch(word -> word.endsWith(CONTROLLER));
+        return isController
+                && JsonText.texts(container.path("args")).stream()
+                        .noneMatch(argument -> argument.matches("--?read-only(=true)?"));
+    }
+
+    private String describePause(JsonNode deployment) {
+        var target = new KubernetesSettings.Target(
+                kubectl.target().context(), deployment.at("/metadata/namespace").asText());
+        return new Kubectl(kubectl.environment(), target)
+                .describe("scale", "deployment", deployment.at("/metadata/name").asText(), "--replicas=0");
+    }
+}

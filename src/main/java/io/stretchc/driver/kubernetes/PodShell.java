@@ -1,0 +1,181 @@
+package io.stretchc.driver.kubernetes;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.driver.HostException;
+import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.ShellWord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Runs shell scripts in the container of a pod. They need only BusyBox, and are sent as input because of secrets. */
+record PodShell(Kubectl kubectl, String pod) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** Without a change of its pod, the kubelet looks at a Secret once a minute. */
+    private static final Duration FILE_TIMEOUT = Duration.ofMinutes(3);
+
+    /** A server opens its client port after it has recovered its store. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+
+    private static final Duration COPY_TIMEOUT = Duration.ofHours(2);
+
+    /** A copy must not fill the volume: nats-server disables JetStream when it is full. */
+    private static final long RESERVE_KIB = 256 * 1024;
+
+    private static final int NO_SPACE = 9;
+
+    boolean hasData(String store) throws HostException {
+        return !run("ls -A " + ShellWord.quote(store + "/jetstream") + " 2>/dev/null || true", Kubectl.READ_TIMEOUT)
+                .isBlank();
+    }
+
+    /** Returns whether the container has started nats-server, instead of waiting for its file. */
+    boolean runsServer() throws HostException {
+        return run("cat /proc/[0-9]*/comm 2>/dev/null || true", TIMEOUT).lines().anyMatch("nats-server"::equals);
+    }
+
+    /** Renames the data of a store. An earlier directory of that name stays, and the new one gets a suffix. */
+    void setAside(String store, String target) throws HostException {
+        run("""
+                store=%s target=%s
+                [ -n "$(ls -A "$store/jetstream" 2>/dev/null)" ] || exit 0
+                while [ -e "$target/jetstream" ]; do target=$target+; done
+                mkdir -p "$target"
+                mv "$store/jetstream" "$target/jetstream"
+                sync""".formatted(ShellWord.quote(store), ShellWord.quote(target)), TIMEOUT);
+    }
+
+    /** Makes the kubelet update the mounted Secret now, which any change of the pod does. */
+    void syncFile(String text) throws HostException {
+        kubectl.annotate("pod/" + pod, "stretchc.io/configuration=" + Sha256.hex(text));
+    }
+
+    /** Waits until the container sees a configuration. */
+    void awaitFile(String text) throws HostException {
+        String digest = Sha256.hex(text);
+        syncFile(text);
+        run(
+                "until sha256sum %s 2>/dev/null | grep -q ^%s; do sleep 0.2; done"
+                        .formatted(PodLayout.DIRECTORY + "/" + PodLayout.fileOf(pod), digest),
+                FILE_TIMEOUT);
+    }
+
+    /** Waits until a port is open. Returns false if that takes too long, or the container ends first. */
+    boolean awaitListener(int port) {
+        String listener = String.format(Locale.ROOT, ":%04X 0*:0000 0A", port);
+        return attempt(
+                        "until grep -qs '%s' /proc/net/tcp /proc/net/tcp6; do sleep 0.2; done".formatted(listener),
+                        START_TIMEOUT)
+                .isSuccess();
+    }
+
+    /** The plan has moved the leaders away, so lame duck mode would only delay it. A failure has the same effect. */
+    void skipLameDuckMode() {
+        var unused = attempt("touch " + PodLayout.PLANNED_STOP_FILE, Kubectl.READ_TIMEOUT);
+    }
+
+    void reload() throws HostException {
+        run("nats-server --signal reload=" + PodLayout.PID_FILE, TIMEOUT);
+    }
+
+    String readVersion() throws HostException {
+        return run("nats-server --version", TIMEOUT);
+    }
+
+    String read(String file) throws HostException {
+        return run("cat " + ShellWord.quote(file), TIMEOUT);
+    }
+
+    /**
+     * Runs {@code nats-server -t} as a new container would see a configuration. The files exist only in memory, and only
+     * for that moment.
+     */
+    ProcessResult test(String configuration, Map<String, String> variables, Map<String, String> files) {
+        var script = new StringBuilder("""
+                directory=$(mktemp -d /dev/shm/stretchc.XXXXXX)
+                trap 'rm -rf "$directory"' EXIT
+                """);
+        variables.forEach((name, value) -> script.append("export " + name + "=" + ShellWord.quote(value) + "\n"));
+        files.forEach((name, text) -> script.append(
+                "printf %%s %s > \"$directory\"/%s\n".formatted(ShellWord.quote(text), ShellWord.quote(name))));
+        script.append("""
+                printf %%s %s | sed "s#%s/#$directory/#g" > "$directory/.server.conf"
+                nats-server -t --config "$directory/.server.conf" 2>&1""".formatted(ShellWord.quote(configuration), PodLayout.DIRECTORY));
+        return attempt(script.toString(), TIMEOUT);
+    }
+
+    /** Copies directories of a store within its volume, and returns how many of them exist. */
+    long copy(String store, List<String> directories, String target) throws HostException {
+        ProcessResult result = attempt(
+                """
+                cd %s
+                target=%s size=0
+                set --
+                for directory in %s; do
+                  [ -d "$directory" ] || continue
+                  set -- "$@" "$directory"
+                  size=$((size + $(du -sk "$directory" | cut -f 1)))
+                done
+                [ $((size + %s)) -le "$(df -Pk . | awk 'NR == 2 { print $4 }')" ] || [ $# = 0 ] || exit %s
+                for directory; do
+                  rm -rf "${target:?}/$directory"
+                  mkdir -p "$target/${directory%%/*}"
+                  cp -a "$directory" "$target/$directory"
+                  echo copied
+                done
+                sync""".formatted(
+                                ShellWord.quote(store),
+                                ShellWord.quote(target),
+                                directories.stream().map(ShellWord::quote).collect(Collectors.joining(" ")),
+                                RESERVE_KIB,
+                                NO_SPACE),
+                COPY_TIMEOUT);
+        if (result.exitCode() == NO_SPACE) {
+            throw new HostException(Messages.format(
+                    "The volume of pod `%s` has no room for the copy and a reserve of %s MiB.",
+                    pod, RESERVE_KIB / 1024));
+        }
+        if (!result.isSuccess()) {
+            throw failure(result);
+        }
+        return result.out().lines().count();
+    }
+
+    @CanIgnoreReturnValue
+    private String run(String script, Duration timeout) throws HostException {
+        ProcessResult result = attempt(script, timeout);
+        if (!result.isSuccess()) {
+            throw failure(result);
+        }
+        return result.out();
+    }
+
+    /** The first line of the errors is the script's. kubectl adds only the exit code. */
+    private HostException failure(ProcessResult result) {
+        return result.err()
+                .lines()
+                .findFirst()
+                .map(line -> new HostException(
+                        Messages.format("A command in pod `%s` failed: %s.", pod, Messages.sanitizeSentence(line))))
+                .orElseGet(() -> kubectl.failure("exec", result));
+    }
+
+    private ProcessResult attempt(String script, Duration timeout) {
+        return kubectl.attempt(execArguments(), withoutInput(script), timeout);
+    }
+
+    private List<String> execArguments() {
+        return List.of("exec", "--stdin", pod, "--container=" + PodLayout.CONTAINER, "--", "sh", "-es");
+    }
+
+    /** The shell runs nothing of a script that arrives only in part, and no command can read the rest of it. */
+    private static String withoutInput(String script) {
+        return "{\n" + script + "\n} </dev/null\n";
+    }
+}

@@ -1,0 +1,158 @@
+package io.stretchc.driver.kubernetes;
+
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.platform.system.ShutdownHook;
+import io.stretchc.platform.system.Threads;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Forwards a loopback port to the client port of each regular server. {@code kubectl port-forward} ends with its pod, so
+ * it is started again on the same port until this object is closed.
+ */
+public final class PortForwards implements AutoCloseable {
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+
+    /** A pod that is gone fails at once, and asking for it every second would load the API for nothing. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
+
+    /** How much longer than the first forward the others may take, since the API of a lost site does not respond. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
+
+    private final Map<String, String> environment;
+    private final Map<HostPort, Integer> localPorts = new HashMap<>();
+    private final Set<Process> processes = ConcurrentHashMap.newKeySet();
+    private final CountDownLatch anyListens = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CountDownLatch firstAttempts;
+    private final ShutdownHook onExit = new ShutdownHook(this::stopProcesses);
+
+    private PortForwards(Map<String, String> environment, int servers) {
+        this.environment = environment;
+        this.firstAttempts = new CountDownLatch(servers);
+    }
+
+    /** Starts the forwards, and waits until those that can work do. */
+    public static PortForwards open(ResolvedTopology topology, Map<String, String> environment) throws IOException {
+        KubernetesSettings settings = topology.source().lifecycle().kubernetes();
+        List<ServerModel> servers = topology.backbone().servers().stream()
+                .filter(ServerModel::isDeclared)
+                .toList();
+        var forwards = new PortForwards(environment, servers.size());
+        for (ServerModel server : servers) {
+            int localPort = findFreePort(Set.copyOf(forwards.localPorts.values()));
+            forwards.localPorts.put(server.clientAddress(), localPort);
+            List<String> command = new Kubectl(environment, settings.targetOf(server.declaredSite()))
+                    .command(List.of(
+                            "port-forward",
+                            "--address=127.0.0.1",
+                            "pod/" + Workload.of(server).pod(),
+                            localPort + ":" + server.ports().client()));
+            Threads.start("port-forward", () -> forwards.keepRunning(command));
+        }
+        forwards.awaitStart();
+        return forwards;
+    }
+
+    private static int findFreePort(Set<Integer> taken) throws IOException {
+        while (true) {
+            try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                if (!taken.contains(socket.getLocalPort())) {
+                    return socket.getLocalPort();
+                }
+            }
+        }
+    }
+
+    /** Returns the loopback port for the client address of each server. */
+    public Map<HostPort, Integer> localPorts() {
+        return Map.copyOf(localPorts);
+    }
+
+    private void awaitStart() {
+        try {
+            if (anyListens.await(Kubectl.READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                var unused = firstAttempts.await(GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void keepRunning(List<String> command) {
+        Runnable onAttempted = this::countFirstAttempt;
+        try {
+            Duration delay;
+            do {
+                delay = runOnce(command, onAttempted) ? RESTART_DELAY : RETRY_DELAY;
+                onAttempted = () -> {};
+            } while (!closed.await(delay.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void countFirstAttempt() {
+        firstAttempts.countDown();
+        if (firstAttempts.getCount() == 0) {
+            anyListens.countDown(); // There is nothing left to wait for.
+        }
+    }
+
+    /** Runs kubectl until it ends, and returns whether it listened. Its first line of output says that it does. */
+    private boolean runOnce(List<String> command, Runnable onAttempted) {
+        var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            onAttempted.run();
+            return false;
+        }
+        processes.add(process);
+        boolean listens = false;
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            listens = closed.getCount() > 0 && output.readLine() != null;
+            onAttempted.run();
+            if (listens) {
+                anyListens.countDown();
+                var unused = output.transferTo(Writer.nullWriter());
+            }
+        } catch (IOException e) {
+            // The process was ended.
+        } finally {
+            process.destroy();
+            processes.remove(process);
+        }
+        return listens;
+    }
+
+    private void stopProcesses() {
+        closed.countDown();
+        processes.forEach(Process::destroy);
+    }
+
+    @Override
+    public void close() {
+        onExit.close();
+        stopProcesses();
+    }
+}

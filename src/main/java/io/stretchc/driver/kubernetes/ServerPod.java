@@ -1,0 +1,94 @@
+package io.stretchc.driver.kubernetes;
+
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.kubernetes.ServersSecret.Entry;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Action;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A server with the site and the pod in which it runs. */
+record ServerPod(KubernetesSite site, ServerLocation location) {
+
+    /** Finds the server of an action. Without a role, a name means its stand-in if that runs. */
+    static ServerPod of(Action action, KubernetesHosts hosts) throws HostException {
+        ServerName name = Objects.requireNonNull(action.server());
+        Role role = action.role();
+        return role == null ? runningAs(name, hosts) : of(name, role, hosts);
+    }
+
+    static ServerPod runningAs(ServerName name, KubernetesHosts hosts) throws HostException {
+        for (SiteInspection site : hosts.reachableSites()) {
+            for (ServerLocation server : site.occupants()) {
+                if (server.role() == Role.STAND_IN
+                        && server.server().equals(name)
+                        && site.runsServer(SiteInspection.workloadOf(server))) {
+                    return new ServerPod(site.site(), server);
+                }
+            }
+        }
+        return of(name, Role.SERVER, hosts);
+    }
+
+    /** A replacement and a regular server count as the same. The Secrets know servers that the topology no longer has. */
+    static ServerPod of(ServerName name, Role role, KubernetesHosts hosts) throws HostException {
+        Predicate<ServerPod> matches = server -> server.location.server().equals(name)
+                && (server.location.role() == Role.STAND_IN) == (role == Role.STAND_IN);
+        return hosts.sites().stream()
+                .flatMap(site -> site.servers().stream().map(server -> new ServerPod(site, server.location())))
+                .filter(matches)
+                .findFirst()
+                .or(() -> hosts.reachableSites().stream()
+                        .flatMap(site -> site.occupants().stream().map(server -> new ServerPod(site.site(), server)))
+                        .filter(matches)
+                        .findFirst())
+                .orElseThrow(() -> new HostException(Messages.format("""
+                        No site of the topology has server `%s`. Keep its site in the topology until it is removed.""", name)));
+    }
+
+    Workload workload() {
+        return SiteInspection.workloadOf(location);
+    }
+
+    String pod() {
+        return workload().pod();
+    }
+
+    PodShell shell() {
+        return site.shell(pod());
+    }
+
+    /** Returns the entry of the pod if it is this server's. */
+    Optional<Entry> findEntry(ServersSecret secret) {
+        return secret.entry(pod()).filter(entry -> entry.is(location));
+    }
+
+    CompiledServer compiled() throws HostException {
+        return site.servers().stream()
+                .filter(server -> server.location().isSameInstance(location))
+                .findFirst()
+                .orElseThrow(() -> new HostException("The topology has no " + location.describe() + "."));
+    }
+
+    /** Returns the compiled file of the server. */
+    String configuration() throws HostException {
+        return configurationWith(compiled().model().tags());
+    }
+
+    String configurationWith(List<String> tags) throws HostException {
+        return PodLayout.flatten(compiled().configurationWith(tags), compiled().accounts());
+    }
+
+    /** Names the server and its pod for a message. */
+    String describe() {
+        return location.describe() + " in pod " + Messages.quote(pod());
+    }
+}

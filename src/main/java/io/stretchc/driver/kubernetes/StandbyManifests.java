@@ -1,0 +1,120 @@
+package io.stretchc.driver.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.Workload;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Creates the objects of an arbiter or stand-in: a StatefulSet of one pod with a claim, and a headless Service. The pod
+ * has the variables, certificates and resources of a release, but not its labels, so that neither clients nor the
+ * release's disruption budget see it.
+ *
+ * @param release the StatefulSet to model it on
+ */
+record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet release, String image) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String NAME_LABEL = "stretchc.io/standby";
+
+    /** The chart's ConfigMap is not needed, and exists only in the namespace of its release. */
+    private static final Set<String> REPLACED_VOLUMES = Set.of("config", PodLayout.VOLUME);
+
+    JsonNode toList() {
+        ObjectNode list = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "List");
+        list.putArray("items").add(service()).add(statefulSet());
+        return list;
+    }
+
+    private String name() {
+        return Workload.of(server).statefulSet();
+    }
+
+    private ObjectNode labels() {
+        ObjectNode labels = JSON.valueToTree(ServersSecret.LABELS);
+        return labels.put(NAME_LABEL, name());
+    }
+
+    private ObjectNode newObject(String apiVersion, String kind) {
+        ObjectNode object =
+                JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
+        object.putObject("metadata").put("name", name()).set("labels", labels());
+        return object;
+    }
+
+    private ObjectNode service() {
+        ObjectNode service = newObject("v1", "Service");
+        ObjectNode spec = service.putObject("spec").put("clusterIP", "None").put("publishNotReadyAddresses", true);
+        spec.set("selector", labels());
+        ArrayNode ports = spec.putArray("ports");
+        server.ports()
+                .byPurpose()
+                .forEach((purpose, port) ->
+                        ports.addObject().put("name", purpose).put("port", port));
+        return service;
+    }
+
+    private ObjectNode statefulSet() {
+        ObjectNode set = newObject("apps/v1", "StatefulSet");
+        ObjectNode spec = set.putObject("spec")
+                .put("replicas", 1)
+                .put("serviceName", name())
+                .put("podManagementPolicy", "Parallel");
+        spec.putObject("updateStrategy").put("type", "OnDelete");
+        spec.putObject("selector").set("matchLabels", labels());
+        ObjectNode template = spec.putObject("template");
+        ObjectNode metadata = template.putObject("metadata");
+        metadata.set("labels", labels());
+        JsonNode annotations = release.json().at("/spec/template/metadata/annotations");
+        if (annotations.isObject()) {
+            metadata.set("annotations", annotations);
+        }
+        template.set("spec", podSpec());
+        ArrayNode claims = spec.putArray("volumeClaimTemplates");
+        for (JsonNode claim : release.json().at("/spec/volumeClaimTemplates")) {
+            ObjectNode copy = claims.addObject();
+            copy.putObject("metadata").set("name", claim.at("/metadata/name"));
+            copy.set("spec", claim.path("spec"));
+        }
+        return set;
+    }
+
+    /** Rules that keep the pods of the release apart could leave no node for this one. */
+    private ObjectNode podSpec() {
+        ObjectNode spec = release.template().spec().deepCopy();
+        spec.remove("topologySpreadConstraints");
+        if (spec.path("affinity") instanceof ObjectNode affinity) {
+            affinity.remove("podAntiAffinity");
+        }
+        spec.putArray("containers").add(container());
+        spec.set("volumes", replaceVolume(spec.path("volumes"), layout.volume()));
+        return spec;
+    }
+
+    /** The chart's probes fail while there is no meta leader, which is when a standby server is needed. */
+    private ObjectNode container() {
+        ObjectNode container = release.template().container().deepCopy();
+        container.remove(List.of("startupProbe", "readinessProbe", "livenessProbe", "ports"));
+        ObjectNode fields = JSON.valueToTree(layout.containerFields());
+        if (container.path("envFrom") instanceof ArrayNode imported
+                && release.template().importsVariablesOf(layout.variablesSecret())) {
+            fields.set("envFrom", imported);
+        }
+        container.setAll(fields);
+        container.set("volumeMounts", replaceVolume(container.path("volumeMounts"), PodLayout.volumeMount()));
+        return container.put("image", image);
+    }
+
+    private static ArrayNode replaceVolume(JsonNode list, Map<String, Object> own) {
+        ArrayNode replaced = JSON.createArrayNode();
+        list.valueStream()
+                .filter(item -> !REPLACED_VOLUMES.contains(item.path("name").asText()))
+                .forEach(replaced::add);
+        return replaced.add(JSON.<JsonNode>valueToTree(own));
+    }
+}

@@ -1,0 +1,42 @@
+package io.stretchc.language.topology;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of {@code lifecycle} for the kind {@code kubernetes}.
+ *
+ * @param sites where the pods of each site run
+ */
+public record KubernetesSettings(Map<SiteName, Target> sites) {
+    public static final KubernetesSettings DEFAULT = new KubernetesSettings(Map.of());
+
+    /**
+     * A namespace of a Kubernetes cluster.
+     *
+     * @param context the context of kubectl; null for the current one
+     * @param namespace null for that of the context
+     */
+    public record Target(@Nullable String context, @Nullable String namespace) {
+        public static final Target CURRENT = new Target(null, null);
+
+        /** Returns the command that runs kubectl for this namespace. */
+        public List<String> kubectl(List<String> arguments) {
+            var command = new ArrayList<>(List.of("kubectl"));
+            if (context != null) {
+                command.add("--context=" + context);
+            }
+            if (namespace != null) {
+                command.add("--namespace=" + namespace);
+            }
+            command.addAll(arguments);
+            return command;
+        }
+    }
+
+    public Target targetOf(@Nullable SiteName site) {
+        return site == null ? Target.CURRENT : sites.getOrDefault(site, Target.CURRENT);
+    }
+}

@@ -1,0 +1,64 @@
+package io.stretchc.driver.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.kubernetes.ServersSecret.Entry;
+import io.stretchc.driver.kubernetes.ServersSecret.Status;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServersSecretTest {
+    private static final String FORMAT_1 = """
+            { "format": 1,
+              "pods": { "east-0": { "server": "east-0.1", "role": "replacement", "host": "h", "status": "fenced", "epoch": 2 } },
+              "losses": { "east-0.1": 3 } }""";
+
+    @Test
+    void firstFormatIsReadAndWrittenBackInFull() throws HostException {
+        JsonNode written = read(FORMAT_1).toManifest();
+
+        ServersSecret secret = ServersSecret.read("servers", Optional.of(written));
+
+        assertThat(secret.entry("east-0"))
+                .contains(new Entry("east-0.1", Role.REPLACEMENT, "h", Status.FENCED, 2, null));
+        assertThat(secret.losses()).isEqualTo(Map.of("east-0.1", 3L));
+        assertThat(written.at("/metadata/resourceVersion").asText()).isEqualTo("7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{ \"format\": 2, \"pods\": {}, \"losses\": {} }", "{ \"format\": 1 }", "null", "{ \"form"})
+    void damagedOrNewerStateIsRefused(String state) {
+        assertThatThrownBy(() -> read(state)).isInstanceOf(HostException.class).hasMessageContaining("`state.json`");
+    }
+
+    @Test
+    void repeatedWriteKeepsTheFileToRollBackTo() throws HostException {
+        ServersSecret secret = ServersSecret.read("servers", Optional.empty());
+        secret.setFile("east-0", "old");
+        secret.setFile("east-0", "new");
+        secret.setFile("east-0", "new");
+
+        secret.restorePreviousFile("east-0");
+
+        assertThat(secret.file("east-0")).contains("old");
+    }
+
+    private static ServersSecret read(String state) throws HostException {
+        ObjectNode stored = JsonNodeFactory.instance.objectNode();
+        stored.putObject("metadata").put("resourceVersion", "7");
+        stored.putObject("data")
+                .put("state.json", Base64.getEncoder().encodeToString(state.getBytes(StandardCharsets.UTF_8)));
+        return ServersSecret.read("servers", Optional.of(stored));
+    }
+}
