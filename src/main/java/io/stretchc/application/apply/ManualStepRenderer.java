@@ -83,13 +83,13 @@ record ManualStepRenderer(Console console, ApplyOptions options, ClusterModel cl
                 .orElse("");
     }
 
-    private String addHelmAdvice(Action action, String instructions) {
-        Path helmValues = Path.of(options.out(), cluster.directory(), "helm");
-        if (installsCompiledFileUnchanged(action) && Files.isDirectory(helmValues)) {
-            return "on Kubernetes, run `helm upgrade` with the values in " + Messages.quote(helmValues)
-                    + ". Otherwise: " + instructions;
-        }
-        return instructions;
+    private String addHelmAdvice(Action.OnServer action, String instructions) {
+        var helm = new HelmInstructions(Path.of(options.out(), cluster.directory(), "helm"));
+        return findModel(action)
+                .filter(model -> installsCompiledFileUnchanged(action))
+                .flatMap(model -> helm.describe(model, action))
+                .map(advice -> "on Kubernetes, " + advice + ". Otherwise: " + instructions)
+                .orElse(instructions);
     }
 
     /** The Helm values have the topology's tags, so they cannot stand for a configuration with temporary tags. */

@@ -95,16 +95,17 @@ class CompiledFilesTest {
     /** Nobody copies a file into a pod. */
     @Test
     void aManualConfigurationStepSuggestsHelmIfHelmValuesWereCompiled() throws IOException {
-        ClusterModel cluster = Topologies.resolve(Topologies.STRETCH).backbone();
+        ClusterModel cluster =
+                Topologies.resolve(Topologies.STRETCH.replace("us_1", "us-0")).backbone();
         ManualStepRenderer renderer = renderer(cluster);
         ServerModel server = cluster.servers().get(0);
         var configure = new ConfigureServer(server.name(), server.tags(), /* restart= */ false);
         var withTemporaryTags = new ConfigureServer(server.name(), List.of("temporary"), /* restart= */ false);
         assertThat(renderer.describeConfigure(configure).orElseThrow())
-                .contains(work + "/STRETCH/servers/us_1.conf")
+                .contains(work + "/STRETCH/servers/us-0.conf")
                 .doesNotContain("helm");
 
-        Files.createDirectory(work.resolve("STRETCH/helm"));
+        Files.createFile(Files.createDirectory(work.resolve("STRETCH/helm")).resolve("us.yaml"));
 
         assertThat(renderer.describeConfigure(withTemporaryTags).orElseThrow())
                 .contains("temporary")
