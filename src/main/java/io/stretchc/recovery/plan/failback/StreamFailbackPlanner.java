@@ -327,7 +327,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 .filter(ServerModel::isDeclared)
                 .map(model -> Messages.quote(model.storeDir()) + " on " + Messages.sanitize(model.host()))
                 .toList();
-        if (!stores.isEmpty()) {
+        // A built-in driver sets the stores aside itself, and its plan says where.
+        if (!stores.isEmpty() && !context.topology().lifecycle().managesHosts()) {
             findings.warn(
                     WarningKind.OLD_STORES_MAY_HOLD_MESSAGES,
                     """
