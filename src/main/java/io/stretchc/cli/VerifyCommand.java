@@ -98,7 +98,8 @@ final class VerifyCommand extends AbstractCommand {
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 var all = new ArrayList<>(findings);
-                declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(current.topology())));
+                ReplacementResolver replacements = ReplacementResolver.of(declared.topology(), snapshot);
+                declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(replacements)));
                 VerifyView view = VerifyView.of(declared.topology(), all)
                         .withExpected(findExpected(console, declared, context, findings, clusterArguments));
                 return report(console, declared, snapshot, view, clusterArguments);

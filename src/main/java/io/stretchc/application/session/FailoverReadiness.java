@@ -6,11 +6,11 @@ import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.HostProblem;
-import io.stretchc.driver.ssh.HostPreflight;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
@@ -20,8 +20,15 @@ import java.util.List;
 
 /** Checks for each site whether its failover could start now: the hosts must pass the preflight check of that plan. */
 public record FailoverReadiness(LiveHosts hosts) {
-    /** Returns at least one finding of {@link Invariant#IV408} for each site. */
-    public List<Finding> check(ResolvedTopology topology) {
+    /**
+     * Returns at least one finding of {@link Invariant#IV408} for each site, or one for the cluster if the topology does
+     * not have the names of the running servers. A failover of those is refused.
+     */
+    public List<Finding> check(ReplacementResolver current) {
+        if (!current.notes().isEmpty()) {
+            return List.of(new Finding(Invariant.IV408, "cluster", Verdict.BROKEN, String.join(" ", current.notes())));
+        }
+        ResolvedTopology topology = current.topology();
         var findings = new ArrayList<Finding>();
         SiteLossTables.withPlans(LiveHosts.withDerivedStandbys(topology))
                 .recoveries()
