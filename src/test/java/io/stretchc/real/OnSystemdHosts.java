@@ -39,7 +39,7 @@ abstract class OnSystemdHosts {
         for (SystemdHosts hosts : created) {
             try (hosts) {
                 Files.writeString(
-                        Files.createDirectories(SshOperator.TRANSCRIPTS).resolve(home.getFileName() + ".log"),
+                        Files.createDirectories(Operator.TRANSCRIPTS).resolve(home.getFileName() + ".log"),
                         hosts.readServerLogs());
             }
         }

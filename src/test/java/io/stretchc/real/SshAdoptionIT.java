@@ -35,11 +35,11 @@ final class SshAdoptionIT extends OnSystemdHosts {
         operator.planAndApply();
         operator.assertNoChanges();
         operator.edit("  advertise: true\n", "  advertise: true\n  limits: { max_connections: 5000 }\n");
-        assertExit(ExitCode.DIFFERENT, operator.run("drift", SshOperator.TOPOLOGY));
+        assertExit(ExitCode.DIFFERENT, operator.run("drift", Operator.TOPOLOGY));
         operator.planAndApply();
 
         assertThat(readProcesses(hosts)).isEqualTo(processes);
-        assertExit(ExitCode.OK, operator.run("drift", SshOperator.TOPOLOGY));
+        assertExit(ExitCode.OK, operator.run("drift", Operator.TOPOLOGY));
         assertThat(hosts.run("h1", "cat /srv/broker/conf/main.conf.before-stretchc"))
                 .contains("paris_1");
 
@@ -103,7 +103,7 @@ final class SshAdoptionIT extends OnSystemdHosts {
 
     private static CommandRun runInShop(SshOperator operator, String script) {
         String stretchc =
-                ShellWord.joinQuoted(SshOperator.java(Main.class, List.of()).toArray(String[]::new));
+                ShellWord.joinQuoted(Operator.java(Main.class, List.of()).toArray(String[]::new));
         return operator.runProgram(
                 List.of("sh", "-ec", "mkdir -p shop; cd shop; stretchc() { " + stretchc + " \"$@\"; }\n" + script));
     }
@@ -134,7 +134,7 @@ final class SshAdoptionIT extends OnSystemdHosts {
     }
 
     private static void installByHand(SystemdHosts hosts, SshOperator operator) throws IOException {
-        assertExit(ExitCode.OK, operator.run("compile", SshOperator.TOPOLOGY, "--out", "out"));
+        assertExit(ExitCode.OK, operator.run("compile", Operator.TOPOLOGY, "--out", "out"));
         for (int index = 0; index < SERVERS.size(); index++) {
             String host = "h" + (index + 1);
             hosts.copyTo(host, Binaries.of("2.12.8"), "/usr/bin/nats-server");
@@ -160,7 +160,7 @@ final class SshAdoptionIT extends OnSystemdHosts {
                     WantedBy=multi-user.target
                     END
                     systemctl --quiet enable --now broker
-                    """.formatted(SshOperator.ADMIN_PASSWORD, SshOperator.APP_PASSWORD));
+                    """.formatted(Operator.ADMIN_PASSWORD, Operator.APP_PASSWORD));
         }
     }
 }

@@ -99,13 +99,13 @@ final class SshDeploymentIT extends OnSystemdHosts {
                 .contains("ODD=" + odd);
         assertThat(hosts.run("h1", "ls /srv/*/paris_1; find / -xdev -name injected"))
                 .isEqualTo("jetstream");
-        String secrets = "-e " + SshOperator.APP_PASSWORD + " -e filed-Secret -e 'BEGIN PRIVATE KEY'";
+        String secrets = "-e " + Operator.APP_PASSWORD + " -e filed-Secret -e 'BEGIN PRIVATE KEY'";
         assertThat(hosts.run(
                         "h1",
                         "runuser -u deploy -- grep -rsl " + secrets
                                 + " /opt /etc/nats /srv /var/lib/nats /run /tmp /usr/local || true"))
                 .isEmpty();
-        assertThat(hosts.run("h1", "journalctl --no-pager")).doesNotContain(SshOperator.APP_PASSWORD, "filed-Secret");
+        assertThat(hosts.run("h1", "journalctl --no-pager")).doesNotContain(Operator.APP_PASSWORD, "filed-Secret");
         operator.assertFilesHaveNoSecrets();
         operator.assertNoChanges();
     }
@@ -117,7 +117,7 @@ final class SshDeploymentIT extends OnSystemdHosts {
         List<String> all = List.of("h1", "h2", "h3", "h4", "h5", "h6");
         SystemdHosts hosts = bootHosts(all.size());
         SshOperator operator = createOperator(hosts, 3, VERSION);
-        Path journal = operator.file(PlanFile.journalPath(SshOperator.PLAN));
+        Path journal = operator.file(PlanFile.journalPath(Operator.PLAN));
         operator.plan();
         long start = System.nanoTime();
         operator.apply();
@@ -141,7 +141,7 @@ final class SshDeploymentIT extends OnSystemdHosts {
             }
             operator.apply();
             await().pollInSameThread()
-                    .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("verify", SshOperator.TOPOLOGY)));
+                    .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY)));
         }
     }
 }

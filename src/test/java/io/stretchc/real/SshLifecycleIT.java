@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.release.Technique;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -31,18 +27,19 @@ final class SshLifecycleIT extends OnSystemdHosts {
     private static final List<String> PARIS = List.of("h1", "h2", "h3");
     private static final List<String> MADRID = List.of("h4", "h5", "h6");
     private static final List<String> ALL = SystemdHosts.concat(PARIS, MADRID);
-    private static final String ACKNOWLEDGED = "acknowledged.txt";
 
     private SystemdHosts hosts;
     private SshOperator operator;
     private final List<Process> clients = new ArrayList<>();
 
-    /** The messages that only the lost site may have held. */
-    private final Set<String> atRisk = new HashSet<>();
+    private OrdersWriter writer;
 
     @AfterEach
     void stopClients() {
         clients.forEach(Process::destroyForcibly);
+        if (writer != null) {
+            writer.close();
+        }
     }
 
     @Test
@@ -67,8 +64,8 @@ final class SshLifecycleIT extends OnSystemdHosts {
         hosts = bootHosts(ALL.size());
         operator = createOperator(hosts, PARIS.size(), firstVersion);
         assertThat(operator.planAndApply().scenario().isFirstDeployment()).isTrue();
-        clients.add(operator.start(OrdersClient.class, SystemdHosts.concat(List.of("write"), ALL), ACKNOWLEDGED));
-        awaitWrites();
+        writer = new OrdersWriter(operator, ALL, hosts::onOperatorMachine);
+        writer.awaitWrites();
 
         changeALimit();
         addAServer();
@@ -79,7 +76,7 @@ final class SshLifecycleIT extends OnSystemdHosts {
         restoreOnOldDisks(restoreOptions);
         restartAfterAPowerFailure();
 
-        assertNoAcknowledgedMessageIsLost();
+        writer.assertNoAcknowledgedMessageIsLost();
         operator.assertFilesHaveNoSecrets();
     }
 
@@ -134,19 +131,16 @@ final class SshLifecycleIT extends OnSystemdHosts {
     }
 
     private void failOver(Technique technique) throws IOException {
-        List<String> heldBySurvivor = readAcknowledged();
-        await().pollInSameThread()
-                .until(() -> lastSequenceOn("madrid_1") >= sequenceOf(heldBySurvivor.get(heldBySurvivor.size() - 1)));
+        List<String> heldBySurvivor = writer.awaitReplicationTo("madrid_1");
         hosts.cutPower(PARIS);
 
         assertThat(operator.plan("--lost", "paris").strategy().technique()).isEqualTo(technique);
-        atRisk.addAll(readAcknowledged());
-        heldBySurvivor.forEach(atRisk::remove);
+        writer.allowLossExceptOf(heldBySurvivor);
         operator.apply("--attest-lost", "paris", "--reason", "the test cut the power");
 
         assertThat(hosts.run("h4", "ls /var/lib/nats/madrid_1/copy.*/jetstream/APP/streams"))
                 .isEqualTo("ORDERS");
-        awaitWrites();
+        writer.awaitWrites();
     }
 
     private void bootLostSiteBehindAPartition() throws IOException {
@@ -191,7 +185,7 @@ final class SshLifecycleIT extends OnSystemdHosts {
         CommandRun salvage =
                 operator.run(commands.get(1).substring("stretchc ".length()).split(" ", -1));
         assertThat(salvage.code()).as("%s", salvage).isZero();
-        awaitWrites();
+        writer.awaitWrites();
     }
 
     private void restartAfterAPowerFailure() throws IOException {
@@ -204,55 +198,17 @@ final class SshLifecycleIT extends OnSystemdHosts {
                         Scenario.Start.class,
                         start -> assertThat(start.locations()).hasSize(7));
         assertThat(scenario.isFirstDeployment()).isFalse();
-        awaitWrites();
+        writer.awaitWrites();
     }
 
     private void assertVerified() {
         await().pollInSameThread().untilAsserted(() -> {
-            CommandRun verify = operator.run("verify", SshOperator.TOPOLOGY, "--format", "json");
+            CommandRun verify = operator.run("verify", Operator.TOPOLOGY, "--format", "json");
             assertThat(verify.json().get("findings"))
                     .as("%s", verify)
                     .filteredOn(finding -> finding.get("code").asText().equals("IV408"))
                     .extracting(finding -> finding.get("verdict").asText())
                     .containsExactly("holds", "holds");
         });
-    }
-
-    private void assertNoAcknowledgedMessageIsLost() throws IOException {
-        List<String> expected = readAcknowledged().stream()
-                .filter(line -> !atRisk.contains(line))
-                .toList();
-        CommandRun stored =
-                operator.runProgram(SshOperator.java(OrdersClient.class, SystemdHosts.concat(List.of("read"), ALL)));
-
-        assertThat(stored.code()).as("%s", stored).isZero();
-        assertThat(stored.out().lines()).containsAll(expected);
-    }
-
-    private void awaitWrites() throws IOException {
-        int before = readAcknowledged().size();
-        await().until(() -> readAcknowledged().size() > before + 2);
-    }
-
-    private List<String> readAcknowledged() throws IOException {
-        return Files.readAllLines(operator.file(ACKNOWLEDGED)).stream()
-                .filter(line -> line.matches("\\d+ \\d+-\\d+"))
-                .toList();
-    }
-
-    private static long sequenceOf(String line) {
-        return Long.parseLong(line.substring(0, line.indexOf(' ')));
-    }
-
-    private long lastSequenceOn(String server) throws IOException {
-        return operator.run("observe", SshOperator.TOPOLOGY).snapshot().stream("APP", "ORDERS")
-                .orElseThrow()
-                .now()
-                .replicas()
-                .stream()
-                .filter(replica -> replica.server().text().equals(server))
-                .mapToLong(StreamState.Replica::lastSequence)
-                .max()
-                .orElse(0);
     }
 }

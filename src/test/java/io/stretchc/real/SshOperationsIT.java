@@ -53,7 +53,7 @@ final class SshOperationsIT extends OnSystemdHosts {
 
         await().until(() -> !hosts.pidOf("h2", "nats-paris_2").equals("0"));
         await().pollInSameThread()
-                .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("status", SshOperator.TOPOLOGY)));
+                .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("status", Operator.TOPOLOGY)));
     }
 
     private void stoppedServerIsStarted() throws IOException {
@@ -67,7 +67,7 @@ final class SshOperationsIT extends OnSystemdHosts {
     private void editedConfigurationIsReplaced() throws IOException {
         String accounts = "/opt/stretchc/STRETCH/servers/paris_3/current/accounts.conf";
         hosts.run("h3", "sed -i 's/\"app\"/\"edited\"/' " + accounts + "; systemctl reload nats-paris_3");
-        CommandRun drift = operator.run("drift", SshOperator.TOPOLOGY);
+        CommandRun drift = operator.run("drift", Operator.TOPOLOGY);
         assertExit(ExitCode.DIFFERENT, drift);
         assertThat(drift.out()).contains("paris_3", "edited").doesNotContain("--config");
 
@@ -104,7 +104,7 @@ final class SshOperationsIT extends OnSystemdHosts {
 
     private void removedServerIsStoppedOnAHostThatTheTopologyLacks() throws IOException {
         operator.edit("      - name: paris_3\n        host: h3\n        tags: [\"ha:2\"]\n", "");
-        assertThat(operator.file(SshOperator.TOPOLOGY)).content().doesNotContain("h3");
+        assertThat(operator.file(Operator.TOPOLOGY)).content().doesNotContain("h3");
 
         operator.planAndApply();
 
@@ -155,7 +155,7 @@ final class SshOperationsIT extends OnSystemdHosts {
         hosts.cutPower(SystemdHosts.concat(PARIS, MADRID));
         hosts.boot(MADRID);
 
-        assertThat(operator.run("status", SshOperator.TOPOLOGY).err()).contains("stretchc plan prod.yaml -o plan.yaml");
+        assertThat(operator.run("status", Operator.TOPOLOGY).err()).contains("stretchc plan prod.yaml -o plan.yaml");
         assertExit(ExitCode.UNREACHABLE, operator.tryPlan());
         operator.plan("--lost", "paris");
         assertExit(ExitCode.REFUSED, operator.tryApply());

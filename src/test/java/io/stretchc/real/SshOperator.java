@@ -1,52 +1,24 @@
 package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.application.session.ExitCode;
-import io.stretchc.cli.Main;
-import io.stretchc.platform.process.ProcessResult;
-import io.stretchc.platform.process.ProcessRunner;
-import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** An operator's working directory for the ssh driver. Every command is a process on the operator's machine. */
-final class SshOperator {
-    static final String TOPOLOGY = "prod.yaml";
-    static final String PLAN = "plan.yaml";
-    static final String ADMIN_PASSWORD = "admin-Secret-4711";
-    static final String APP_PASSWORD = "app-Secret-0815";
-
-    static final Path TRANSCRIPTS = Path.of("target/ssh-transcripts");
-    private static final Duration TIMEOUT = Duration.ofMinutes(12);
-
-    final Map<String, String> environment = new TreeMap<>(System.getenv());
+/** An operator who uses the ssh driver. */
+final class SshOperator extends Operator {
     private final SystemdHosts hosts;
-    private final Path home;
     private final Certificates authority;
 
     /** Creates the topology with {@code init}, fills in the hosts, and issues their certificates. */
     SshOperator(SystemdHosts hosts, Path home, List<String> sites, int serversPerSite, String version)
             throws IOException, InterruptedException {
+        super(home);
         this.hosts = hosts;
-        this.home = Files.createDirectories(home);
         Binaries.of(version);
-        environment.put("NATS_ADMIN_PASSWORD", ADMIN_PASSWORD);
-        environment.put("NATS_APP_PASSWORD", APP_PASSWORD);
-        environment.put("STRETCHC_STATE", home.resolve("state").toString());
         CommandRun init = CommandRun.run(
                 environment,
                 "init",
@@ -71,132 +43,19 @@ final class SshOperator {
         }
     }
 
-    Path file(String name) {
-        return home.resolve(name);
+    @Override
+    List<String> onOperatorMachine(List<String> command) {
+        return hosts.onOperatorMachine(command);
     }
 
     void issueCertificate(String host, String subjectName, int days) throws IOException, InterruptedException {
         authority.issue(host, "DNS:" + subjectName, days);
-        Path directory = Files.createDirectories(home.resolve("secrets").resolve(host));
+        Path directory = Files.createDirectories(file("secrets").resolve(host));
         for (String extension : List.of(".crt", ".key")) {
             Files.copy(
                     authority.directory().resolve(host + extension),
                     directory.resolve("server" + extension),
                     StandardCopyOption.REPLACE_EXISTING);
-        }
-    }
-
-    /** Replaces all occurrences of a text in the topology. */
-    void edit(String before, String after) throws IOException {
-        String text = Files.readString(file(TOPOLOGY));
-        assertThat(text).contains(before);
-        Files.writeString(file(TOPOLOGY), text.replace(before, after));
-    }
-
-    CommandRun run(String... arguments) {
-        return runProgram(java(Main.class, List.of(arguments)));
-    }
-
-    CommandRun runProgram(List<String> command) {
-        ProcessResult result = new ProcessRunner(environment).run(hosts.onOperatorMachine(command), home, TIMEOUT);
-        var run = new CommandRun(result.exitCode(), result.out(), result.err());
-        appendToTranscript(command, run);
-        assertThat(run.toString()).doesNotContain(ADMIN_PASSWORD, APP_PASSWORD, "PRIVATE KEY");
-        return run;
-    }
-
-    /** Keeps all output, because the cause of a failure is often in an earlier command. */
-    private void appendToTranscript(List<String> command, CommandRun run) {
-        String arguments = String.join(" ", command).replaceFirst(".* io[.]stretchc[.]", "");
-        try {
-            Files.writeString(
-                    Files.createDirectories(TRANSCRIPTS)
-                            .resolve(Objects.requireNonNull(home.getParent()).getFileName() + ".txt"),
-                    "%s $ %s\n%s%s[exit code %d]\n\n"
-                            .formatted(Instant.now(), arguments, run.out(), run.err(), run.code()),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Starts a Java program, whose output goes to a file. */
-    Process start(Class<?> program, List<String> arguments, String outputFile) throws IOException {
-        var builder = new ProcessBuilder(hosts.onOperatorMachine(java(program, arguments)))
-                .directory(home.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(file(outputFile).toFile());
-        builder.environment().putAll(environment);
-        return builder.start();
-    }
-
-    static List<String> java(Class<?> program, List<String> arguments) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return SystemdHosts.concat(
-                List.of(
-                        java,
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName()),
-                arguments);
-    }
-
-    CommandRun tryPlan(String... options) {
-        return run(SystemdHosts.concat(List.of("plan", TOPOLOGY, "-o", PLAN), List.of(options))
-                .toArray(String[]::new));
-    }
-
-    /** Creates the next plan. The cluster may first have to notice what has happened to it. */
-    Plan plan(String... options) throws IOException {
-        await().pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(() -> {
-            CommandRun run = tryPlan(options);
-            if (run.code() == ExitCode.INVALID.number() || run.code() == ExitCode.BUG.number()) {
-                throw new IllegalStateException("waiting cannot fix this: " + run);
-            }
-            assertThat(run.code()).as("%s", run).isZero();
-        });
-        return PlanFiles.read(file(PLAN));
-    }
-
-    List<String> applyArguments(String... options) throws IOException {
-        return SystemdHosts.concat(List.of("apply", PLAN, "--approve", PlanFiles.readId(file(PLAN))), List.of(options));
-    }
-
-    CommandRun tryApply(String... options) throws IOException {
-        return run(applyArguments(options).toArray(String[]::new));
-    }
-
-    @CanIgnoreReturnValue
-    CommandRun apply(String... options) throws IOException {
-        CommandRun run = tryApply(options);
-        assertThat(run.code()).as("%s", run).isZero();
-        return run;
-    }
-
-    /** Creates the next plan, and applies it. */
-    @CanIgnoreReturnValue
-    Plan planAndApply(String... options) throws IOException {
-        Plan plan = plan(options);
-        assertThat(plan.steps()).isNotEmpty();
-        apply();
-        return plan;
-    }
-
-    void assertNoChanges() throws IOException {
-        assertThat(plan().steps()).isEmpty();
-    }
-
-    /** Checks that no plan, journal or copy of the topology has a secret. */
-    void assertFilesHaveNoSecrets() throws IOException {
-        try (Stream<Path> files = Files.list(home)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertThat(Files.readString(file))
-                        .as("%s", file)
-                        .doesNotContain(ADMIN_PASSWORD, APP_PASSWORD, "PRIVATE KEY");
-            }
         }
     }
 }
