@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * its effect, and may be repeated. Any other operation changes nothing, and is never reported as performed.
  */
 abstract class ServerRuntimeContract {
-    static final ServerName SERVER = new ServerName("us_1");
+    static final ServerName SERVER = new ServerName("us-0");
     static final ServerVersion VERSION = new ServerVersion(2, 10, 27);
     private static final ServerVersion NEXT_VERSION = new ServerVersion(2, 11, 17);
     private static final SiteName SITE = new SiteName("us");
@@ -57,7 +57,7 @@ abstract class ServerRuntimeContract {
             sites:
               - name: us
                 servers:
-                  - name: us_1
+                  - name: us-0
                     host: %s
                     monitor_listen: 0.0.0.0
                     store_dir: %s
@@ -110,6 +110,11 @@ abstract class ServerRuntimeContract {
     }
 
     void setUpHost() throws Exception {}
+
+    /** Does what the operator must do before an upgrade. */
+    void provideVersion(ServerVersion version) throws Exception {
+        Binaries.of(version.toString());
+    }
 
     @BeforeEach
     void createTopology() throws Exception {
@@ -218,9 +223,9 @@ abstract class ServerRuntimeContract {
         }
     }
 
-    private void checkUpgrade() {
+    private void checkUpgrade() throws Exception {
         var action = new UpgradeServer(SERVER, Role.SERVER, VERSION, NEXT_VERSION, /* usesFeatureFlag= */ false);
-        Binaries.of(NEXT_VERSION.toString());
+        provideVersion(NEXT_VERSION);
         if (perform(action, () -> runtime.upgrade(action, REACHABLE))) {
             awaitSetting("version", NEXT_VERSION.toString());
             assertStoreIsKept();

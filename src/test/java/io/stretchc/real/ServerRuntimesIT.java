@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.DriverHelmValues;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CommandDriver;
@@ -12,6 +13,7 @@ import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ManualInstructions;
 import io.stretchc.driver.ProcessDriver;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.kubernetes.KubernetesHosts;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.ssh.SshDriver;
 import io.stretchc.driver.ssh.SshHosts;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -107,7 +110,7 @@ final class ServerRuntimesIT {
         @Override
         ServerRuntime createRuntime(String topology) throws IOException {
             Files.writeString(
-                    lab.server().configuration(), Topologies.compile(topology).get("STRETCH/servers/us_1.conf"));
+                    lab.server().configuration(), Topologies.compile(topology).get("STRETCH/servers/us-0.conf"));
             LabDriver driver = lab.driver();
             return new LabDriver(
                     driver.home(),
@@ -177,7 +180,7 @@ final class ServerRuntimesIT {
             assertThat(runtime.fence(fence))
                     .isInstanceOfSatisfying(
                             Driver.Outcome.Acted.class,
-                            outcome -> assertThat(outcome.what()).startsWith("`us_1` was not fenced"));
+                            outcome -> assertThat(outcome.what()).startsWith("`us-0` was not fenced"));
         }
 
         @Test
@@ -215,7 +218,7 @@ final class ServerRuntimesIT {
 
         @Override
         String store() {
-            return "/var/lib/nats/us_1";
+            return "/var/lib/nats/us-0";
         }
 
         @Override
@@ -245,24 +248,112 @@ final class ServerRuntimesIT {
             resources.add(sshHosts);
             return new SshDriver(sshHosts, planWithOrdersAtRisk(), "plan-" + resources.size(), "run");
         }
+    }
 
-        private Plan planWithOrdersAtRisk() {
-            Plan failover = LostSite.recover(VERSION.toString());
-            var loss = new LossEntry(
-                    "APP", "ORDERS", LossEntry.Impact.ONE_COPY_ALIVE, List.of(SERVER), 1, 1, "", null, null);
-            return new Plan(
-                    failover.scenario(),
-                    failover.cluster(),
-                    VERSION,
-                    failover.topology(),
-                    failover.snapshot(),
-                    failover.strategy(),
-                    List.of(loss),
-                    List.of(),
-                    null,
-                    List.of(),
-                    List.of());
+    @Nested
+    final class Kubernetes extends ServerRuntimeContract {
+        private static final String NAMESPACE = "default";
+
+        private final List<KubernetesHosts> opened = new ArrayList<>();
+        private KubernetesCluster cluster;
+
+        @Override
+        void setUpHost() throws IOException {
+            cluster = KubernetesCluster.create(home.resolve("kubernetes"));
+            cluster.addImage(VERSION.toString());
+            String kubectl =
+                    ShellWord.joinQuoted(onOperatorMachine(List.of("kubectl")).toArray(String[]::new));
+            Path wrapper = Files.writeString(home.resolve("kubectl"), "#!/bin/sh\nexec " + kubectl + " \"$@\"\n");
+            assertThat(wrapper.toFile().setExecutable(true)).isTrue();
         }
+
+        @AfterEach
+        void destroyCluster() {
+            opened.forEach(KubernetesHosts::close);
+            if (cluster != null) {
+                cluster.close();
+            }
+        }
+
+        @Override
+        String lifecycle() {
+            return "{ kind: kubernetes }";
+        }
+
+        @Override
+        String host() {
+            return "us-0.us-headless.default.svc";
+        }
+
+        @Override
+        String store() {
+            return "/data";
+        }
+
+        @Override
+        String copiesDirectory() {
+            return store();
+        }
+
+        @Override
+        String runOnHost(String script) {
+            cluster.awaitRunningPods(NAMESPACE, 1);
+            return cluster.runInPod(NAMESPACE, SERVER.text(), script);
+        }
+
+        @Override
+        List<String> onOperatorMachine(List<String> command) {
+            return cluster.wrap(KubernetesCluster.Network.INSIDE, command);
+        }
+
+        @Override
+        void provideVersion(ServerVersion version) throws IOException {
+            cluster.addImage(version.toString());
+            cluster.installRelease(
+                    "us", NAMESPACE, home.resolve("values.yaml"), "--set=container.image.tag=" + version + "-alpine");
+        }
+
+        @Override
+        ServerRuntime createRuntime(String topology) throws IOException {
+            ResolvedTopology resolved = Topologies.resolve(topology);
+            Path values = Files.writeString(
+                    home.resolve("values.yaml"),
+                    DriverHelmValues.of(resolved.backbone()).get(0).text());
+            cluster.installRelease("us", NAMESPACE, values);
+            var environment = new TreeMap<>(System.getenv());
+            environment.merge("PATH", home + ":", (path, first) -> first + path);
+            environment.put("KUBECONFIG", cluster.kubeconfig().toString());
+            var hosts = new KubernetesHosts(
+                    resolved, new ConfigCompiler(Topologies.templates()), environment, new RealTime());
+            opened.add(hosts);
+            return hosts.createDriver(planWithOrdersAtRisk(), "plan-" + opened.size(), "run");
+        }
+    }
+
+    private static Plan planWithOrdersAtRisk() {
+        Plan failover = LostSite.recover(ServerRuntimeContract.VERSION.toString());
+        var loss = new LossEntry(
+                "APP",
+                "ORDERS",
+                LossEntry.Impact.ONE_COPY_ALIVE,
+                List.of(ServerRuntimeContract.SERVER),
+                1,
+                1,
+                "",
+                null,
+                null);
+        return new Plan(
+                failover.scenario(),
+                failover.cluster(),
+                ServerRuntimeContract.VERSION,
+                failover.topology(),
+                failover.snapshot(),
+                failover.strategy(),
+                List.of(loss),
+                List.of(),
+                null,
+                List.of(),
+                List.of());
     }
 
     private static Path compile(String topology, Path home) throws IOException {

@@ -1,0 +1,169 @@
+package io.stretchc.real;
+
+import static io.stretchc.recovery.plan.context.Lists.concat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Assumptions;
+
+/** A real Kubernetes of one node, as its administrator sees it. */
+final class KubernetesCluster implements AutoCloseable {
+    /** The directory or archive of the official NATS chart. */
+    static final Optional<String> OFFICIAL_CHART = Optional.ofNullable(System.getenv("NATS_HELM_CHART"));
+
+    private static final Path RESOURCES =
+            Path.of("src/test/resources/io/stretchc/kubernetes").toAbsolutePath();
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+    /** Where a command runs. */
+    enum Network {
+        /** It reaches the API, the pods and their names. */
+        INSIDE("inside"),
+        /** It reaches only the API, like a workstation. */
+        OUTSIDE("outside");
+
+        private final String action;
+
+        Network(String action) {
+            this.action = action;
+        }
+    }
+
+    private final Path directory;
+
+    private KubernetesCluster(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Boots the node. Where that is impossible, the test is skipped and says why; with REQUIRE_HOSTS set, it fails. */
+    @SuppressWarnings("SystemOut") // Maven does not print why a test is skipped
+    static KubernetesCluster create(Path directory) throws IOException {
+        String probe = "[ $(id -u) = 0 ] && command -v micromamba && command -v nft && command -v jq"
+                + " && command -v apt-get && findmnt -t cgroup2 && unshare --net true";
+        boolean isPossible = ProcessRunner.run(TIMEOUT, "sh", "-c", probe).isSuccess();
+        String requirement = "Kubernetes takes Debian, root, Linux namespaces, cgroup2, micromamba, nft and jq";
+        assertThat(isPossible || System.getenv("REQUIRE_HOSTS") == null)
+                .as(requirement)
+                .isTrue();
+        if (!isPossible) {
+            System.err.println("The Kubernetes driver is NOT tested: " + requirement + ".");
+        }
+        Assumptions.assumeTrue(isPossible, requirement);
+        System.err.println(OFFICIAL_CHART
+                .map(chart -> "Using the Helm chart " + chart + ".")
+                .orElse("Using a minimal Helm chart. For the official one, set NATS_HELM_CHART to its path."));
+        var cluster = new KubernetesCluster(Files.createDirectories(directory));
+        try {
+            cluster.control(List.of("create"), "");
+        } catch (AssertionError e) {
+            cluster.close();
+            throw e;
+        }
+        return cluster;
+    }
+
+    Path kubeconfig() {
+        return directory.resolve("kubeconfig");
+    }
+
+    /** Imports an image with the name and the layout of the official one. */
+    void addImage(String version) throws IOException {
+        Path root = directory.resolve("image-" + version);
+        Files.copy(
+                Binaries.of(version),
+                Files.createDirectories(root.resolve("usr/local/bin")).resolve("nats-server"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        control(List.of("image", "nats:" + version + "-alpine", root.toString(), "nats-server"), "");
+    }
+
+    /** Runs {@code helm upgrade --install}, as a user or a GitOps controller does. */
+    void installRelease(String release, String namespace, Path values, String... options) {
+        String chart = OFFICIAL_CHART.orElse(RESOURCES.resolve("chart").toString());
+        run(
+                concat(
+                        List.of(
+                                "helm",
+                                "upgrade",
+                                "--install",
+                                release,
+                                chart,
+                                "--namespace=" + namespace,
+                                "--set=natsBox.enabled=false",
+                                "--values=" + values),
+                        List.of(options)),
+                "");
+    }
+
+    /** Ends the servers of a release without a shutdown, and keeps its pods away until the next {@code helm upgrade}. */
+    void crash(String release, String namespace) {
+        control(List.of("signal", namespace, "STOP"), "");
+        kubectl("--namespace=" + namespace, "scale", "statefulset", release, "--replicas=0");
+        control(List.of("signal", namespace, "KILL"), "");
+        kubectl("--namespace=" + namespace, "wait", "--for=delete", "pods", "--all", "--timeout=3m");
+    }
+
+    /** Waits until so many containers run in a namespace. Their servers may still wait for a configuration. */
+    void awaitRunningPods(String namespace, int count) {
+        await().until(() -> kubectl("--namespace=" + namespace, "get", "pods", "--no-headers")
+                        .lines()
+                        .filter(line -> line.contains(" Running "))
+                        .count()
+                == count);
+    }
+
+    @CanIgnoreReturnValue
+    String kubectl(String... arguments) {
+        return run(concat(List.of("kubectl"), List.of(arguments)), "");
+    }
+
+    void apply(String namespace, String manifests) {
+        run(List.of("kubectl", "--namespace=" + namespace, "apply", "--filename=-"), manifests);
+    }
+
+    /** Runs a shell script in the container of a server, and returns its output whether it succeeds or not. */
+    String runInPod(String namespace, String pod, String script) {
+        return kubectl(
+                "--namespace=" + namespace, "exec", pod, "--container=nats", "--", "sh", "-c", script + "; true");
+    }
+
+    List<String> wrap(Network network, List<String> command) {
+        return script(concat(List.of(network.action), command));
+    }
+
+    @CanIgnoreReturnValue
+    String run(List<String> command, String input) {
+        return control(concat(List.of(Network.INSIDE.action), command), input);
+    }
+
+    private List<String> script(List<String> arguments) {
+        return concat(List.of("bash", RESOURCES.resolve("kubernetes").toString(), directory.toString()), arguments);
+    }
+
+    @CanIgnoreReturnValue
+    private String control(List<String> arguments, String input) {
+        var environment = new TreeMap<>(System.getenv());
+        environment.remove("KUBECONFIG"); // The tests must never reach the developer's own cluster.
+        ProcessResult result = new ProcessRunner(environment)
+                .exchange(script(arguments), new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), TIMEOUT);
+        assertThat(result.isSuccess()).as("%s: %s", arguments, result).isTrue();
+        return result.out().strip();
+    }
+
+    @Override
+    public void close() {
+        control(List.of("destroy"), "");
+    }
+}
