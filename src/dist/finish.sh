@@ -25,10 +25,10 @@ add_blob() {
   mv "$1" "$image/blobs/sha256/$sum"
 }
 
-# The image has two layers: Debian's shell and C library, and the content of our Debian package.
+# The image has two layers: Debian's shell, C library and kubectl, and the content of our Debian package.
 build_image() {
   mkdir -p "$image/blobs/sha256"
-  mmdebstrap --quiet --variant=extract --include=base-files,dash,coreutils,libc-bin stable "$work/base.tar"
+  mmdebstrap --quiet --variant=extract --include=base-files,dash,coreutils,libc-bin,kubectl stable "$work/base.tar"
   dpkg-deb --fsys-tarfile "$dist"/*.deb >"$work/program.tar"
   ids="\"sha256:$(digest "$work/base.tar")\",\"sha256:$(digest "$work/program.tar")\""
   gzip -9n "$work/base.tar" "$work/program.tar"
