@@ -89,7 +89,7 @@ final class ServerRuntimesIT {
 
         @Override
         void setUpHost() throws LocalServerException {
-            lab = LabFixture.of(home, findBinary(VERSION), 21_600);
+            lab = LabFixture.of(home, findBinary(VERSION), 21_600, SERVER.text());
         }
 
         @Override

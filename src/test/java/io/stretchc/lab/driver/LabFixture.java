@@ -17,7 +17,7 @@ import java.util.Map;
 /**
  * A lab of the stretched cluster with no running server.
  *
- * @param server the server {@code us_1}
+ * @param server the first server of site us
  */
 public record LabFixture(LocalServer server, LabDriver driver) {
     private static final LabName NAME = new LabName("test");
@@ -26,12 +26,18 @@ public record LabFixture(LocalServer server, LabDriver driver) {
 
     /** Creates the lab below a directory. */
     public static LabFixture of(Path directory, Path binary, int firstPort) throws LocalServerException {
+        return of(directory, binary, firstPort, "us_1");
+    }
+
+    /** Creates a lab in which the first server of site us has the given name. */
+    public static LabFixture of(Path directory, Path binary, int firstPort, String serverName)
+            throws LocalServerException {
         LabHome home =
                 LabHome.of(Map.of("STRETCHC_STATE", directory.resolve("state").toString()));
         var plan = new LabSpec(
                 NAME,
                 directory.resolve("topology.yaml"),
-                Topologies.resolve(Topologies.STRETCH),
+                Topologies.resolve(Topologies.STRETCH.replace("us_1", serverName)),
                 firstPort,
                 /* useNamespaces= */ false,
                 null,
@@ -39,12 +45,12 @@ public record LabFixture(LocalServer server, LabDriver driver) {
                 new ConfigCompiler(Topologies.templates())::compile,
                 SECRETS);
         try (Lab lab = Lab.createOrOpen(home, plan, Map.of()).lab()) {
-            LocalServer us1 = lab.state().servers().stream()
-                    .filter(s -> s.name().text().equals("us_1"))
+            LocalServer first = lab.state().servers().stream()
+                    .filter(s -> s.name().text().equals(serverName))
                     .findFirst()
                     .orElseThrow();
             return new LabFixture(
-                    us1,
+                    first,
                     new LabDriver(home, NAME, "STRETCH", Map.of(), directory.resolve("copies"), v -> Path.of("none")));
         }
     }
