@@ -34,7 +34,7 @@ public interface Hosts extends AutoCloseable {
     /** Inspects every host again. */
     void refreshAll();
 
-    /** Also inspects these hosts, which the topology no longer has. */
+    /** Also inspects these hosts, which the topology does not declare. */
     default void addHosts(Collection<String> hosts) {}
 
     /** Also inspects the hosts that the installed servers know from earlier topologies. */

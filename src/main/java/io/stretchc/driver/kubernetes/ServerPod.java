@@ -38,7 +38,7 @@ record ServerPod(KubernetesSite site, ServerLocation location) {
         return of(name, Role.SERVER, hosts);
     }
 
-    /** A replacement and a regular server count as the same. The Secrets know servers that the topology no longer has. */
+    /** A replacement and a regular server count as the same. Undeclared servers are found in the Secrets. */
     static ServerPod of(ServerName name, Role role, KubernetesHosts hosts) throws HostException {
         Predicate<ServerPod> matches = server -> server.location.server().equals(name)
                 && (server.location.role() == Role.STAND_IN) == (role == Role.STAND_IN);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@link IncompleteReplicas} to other servers, which copy the stream again. A complete replica never moves.
  */
 final class IncompleteReplicaRepair implements RepairRule {
-    /** How long a replica must lack messages before that is no longer explained by acknowledgements in flight. */
+    /** Acknowledgements in flight can make a replica seem to lack messages for up to this long. */
     private static final Duration CONFIRMATION_DELAY = Repair.REPLACE_INCOMPLETE_REPLICA.delay();
 
     /**
