@@ -105,6 +105,10 @@ public enum ServerFact {
     SYNC_INTERVAL,
     /** A listener can begin with the TLS handshake. */
     HANDSHAKE_FIRST,
+    /** A TLS block can have a list of certificates. */
+    CERTIFICATE_LIST,
+    /** With a max_connections of 0 or less, a server rejects every client. */
+    NO_CONNECTIONS_BELOW_ONE,
     /** A placement can exclude servers by a tag that begins with an exclamation mark. */
     EXCLUDING_TAGS,
     /** A subscription with wildcards is refused unless the allow list covers all of it. */

@@ -95,7 +95,9 @@ class HandbookTest {
                     }
                 });
             }
-            appendKeyTable(schema, keys, page);
+            if (all > 0 || keys.has("items")) {
+                appendKeyTable(schema, keys, page);
+            }
             if (own.size() < all) {
                 page.append("\nAlso accepts all keys of [settings](#settings).\n");
             }

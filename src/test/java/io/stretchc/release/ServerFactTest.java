@@ -62,6 +62,8 @@ class ServerFactTest {
         MAPPINGS_PER_CLUSTER         2.9.99  | 2.10.0
         SYNC_INTERVAL                2.9.99  | 2.10.0
         HANDSHAKE_FIRST              2.9.99  | 2.10.0
+        CERTIFICATE_LIST             2.10.7  | 2.10.8
+        NO_CONNECTIONS_BELOW_ONE     2.12.4  | 2.12.5
         EXCLUDING_TAGS               2.11.99 | 2.12.0
         WILDCARD_SUBSCRIPTIONS_COVERED 2.14.10 | 2.14.11 -- 2.14.99 | 2.15.0 -- 2.15.3 | 2.15.4
         STREAM_SETTINGS_OF_2_10      2.9.99  | 2.10.0

@@ -157,7 +157,8 @@ final class ChangeWarnings {
         if (changed.stream().anyMatch(k -> k.matches("cluster\\.authorization\\.(user|password|token)"))) {
             warnings.add(new Warning(new WarningCause.RouteCredentialsChanged()));
         }
-        if (changed.containsAll(List.of("cluster.tls.ca_file", "cluster.tls.cert_file"))) {
+        if (changed.contains("cluster.tls.ca_file")
+                && (changed.contains("cluster.tls.cert_file") || changed.contains("cluster.tls.certs"))) {
             warnings.add(new Warning(new WarningCause.RouteCertificatesChanged()));
         }
         if (changed.contains("cluster.tls") && count(servers, Effect.RESTART) > 0) {

@@ -2,7 +2,6 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.NameSuggester;
@@ -31,7 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,8 +115,6 @@ record ExtraRules(
         checkServerExtra(defaults, path.child("defaults"));
         checkAccounts(access, path);
         tls.blocks().forEach((name, block) -> checkTls(block, path.child("tls").child(name)));
-        checkClusterBlockExists(cluster);
-        checkRouteAuthorization(cluster);
         PORT_BY_BLOCK.forEach(
                 (block, port) -> checkListenerExists(cluster, defaults, path.child("defaults"), block, port));
     }
@@ -145,7 +141,7 @@ record ExtraRules(
 
     private void checkTls(TlsBlock block, Path path) {
         var generated =
-                new HashSet<>(Set.of("cert_file", "key_file", "ca_file", "verify", "verify_and_map", "timeout"));
+                new HashSet<>(Set.of("cert_file", "key_file", "certs", "certificates", "ca_file", "verify", "verify_and_map", "timeout"));
         if (block.handshakeFirst()) {
             generated.add("handshake_first");
         }
@@ -386,36 +382,6 @@ record ExtraRules(
 
                     Write out all digits, or quote the value if it is a string.""", text);
         }
-    }
-
-    /** Reports extra cluster settings on a standalone server, which has no {@code cluster} block. */
-    private void checkClusterBlockExists(ClusterModel cluster) {
-        for (ServerModel server : cluster.servers()) {
-            if (!cluster.hasRoutePort() && server.extra().get("cluster") != null) {
-                diagnostics.add(Code.TP108, server.path().child("extra").child("cluster"), """
-                        `extra.cluster` cannot be used on server `%s`: it is the only server, so it runs without
-                        clustering.
-
-                        Remove `extra.cluster`, or add servers.""", server.name());
-            }
-        }
-    }
-
-    /** Reports a server whose route authorization differs from that of the others; it would never join the cluster. */
-    private void checkRouteAuthorization(ClusterModel cluster) {
-        Stream<Setting.Block> authorizations = cluster.all().flatMap(s -> Stream.ofNullable(RouteAuthorization.of(s)));
-        authorizations
-                .findFirst()
-                .flatMap(first -> cluster.all()
-                        .filter(s ->
-                                !first.equals(RouteAuthorization.of(s)) || RouteAuthorization.routesVariable(s) == null)
-                        .findFirst())
-                .ifPresent(server -> diagnostics.add(Code.TP109, server.path(), """
-                        Server `%s` cannot join the cluster: route authorization must be the same on all servers,
-                        with the password in an environment variable.
-
-                        Set `cluster: { authorization: { user: NAME, password: { env: VARIABLE } } }` in
-                        `defaults.extra`.""", server.name()));
     }
 
     /**

@@ -58,6 +58,8 @@ final class VersionRules implements Rule {
             gate.require(ServerFact.SYNC_INTERVAL, path);
         } else if (key.equals("handshake_first") && text.equals("true")) {
             gate.require(ServerFact.HANDSHAKE_FIRST, path);
+        } else if (key.equals("cert_file") && path.toString().endsWith("/certs/0/cert_file")) {
+            gate.require(ServerFact.CERTIFICATE_LIST, path, "The setting `certs`");
         } else if (key.equals("nkey_file") && path.segments().contains("remotes")) {
             gate.require(ServerFact.LEAF_REMOTE_NKEY, path);
         } else if (key.equals("tags") && text.startsWith("!") && path.segments().contains("placements")) {

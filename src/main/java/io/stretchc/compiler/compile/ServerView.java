@@ -103,7 +103,7 @@ final class ServerView {
     private static void putLimits(Map<String, Object> values, Limits limits) {
         putBytes(values, "max_memory_store", limits.maxMemoryStore());
         putBytes(values, "max_file_store", limits.maxFileStore());
-        put(values, "max_connections", limits.maxConnections());
+        put(values, "max_connections", Objects.toString(limits.maxConnections(), ""));
         putBytes(values, "max_payload", limits.maxPayload());
         putBytes(values, "max_pending", limits.maxPending());
     }
@@ -204,8 +204,8 @@ final class ServerView {
             return null;
         }
         var values = new LinkedHashMap<String, Object>();
-        putQuoted(values, "cert_file", server.expandPlaceholders(tls.certFile()));
-        putQuoted(values, "key_file", server.expandPlaceholders(tls.keyFile()));
+        values.put("certificates", tls.certificates().stream().map(files -> keyPairValues(files, server)).toList());
+        values.put("lists_certificates", tls.listsCertificates());
         putQuoted(values, "ca_file", tls.caFile());
         boolean configurable = verification == ClientVerification.AS_DECLARED;
         values.put("verify", configurable && tls.verify());
@@ -220,6 +220,13 @@ final class ServerView {
         }
         values.put("handshake_first", tls.handshakeFirst());
         values.put("extra", ExtraWriter.forServer(tls.extra(), server).lines());
+        return values;
+    }
+
+    private static Map<String, Object> keyPairValues(TlsBlock.KeyPairFiles files, ServerModel server) {
+        var values = new LinkedHashMap<String, Object>();
+        putQuoted(values, "cert_file", server.expandPlaceholders(files.certFile()));
+        putQuoted(values, "key_file", server.expandPlaceholders(files.keyFile()));
         return values;
     }
 

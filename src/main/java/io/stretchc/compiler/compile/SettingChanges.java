@@ -124,10 +124,11 @@ public final class SettingChanges {
         return map;
     }
 
+    /** Of the blocks in a list, only certificates have a text to show. */
     private static String itemsOnlyIn(List<?> items, List<?> others) {
         return items.stream()
                 .filter(i -> !others.contains(i))
-                .map(i -> displayText(i, ""))
+                .map(i -> displayText(i instanceof Map<?, ?> block ? block.get("cert_file") : i, ""))
                 .collect(Collectors.joining(", "));
     }
 

@@ -62,8 +62,9 @@ public record Resolver(Topology topology, Doubts doubts) {
         var servers = new ArrayList<ServerModel>();
         var standbys = new ArrayList<ServerModel>();
         UniqueTag uniqueTag = topology.cluster().uniqueTag();
+        ServerSettings clusterDefaults = RouteAuthorization.addTo(topology.defaults(), topology.cluster().routeCredentials());
         Path.ROOT.child("sites").forEachItem(topology.sites(), (site, sitePath) -> {
-            ServerSettings defaults = site.defaults().inheritFrom(topology.defaults());
+            ServerSettings defaults = site.defaults().inheritFrom(clusterDefaults);
             sitePath.child("servers").forEachItem(site.servers(), (spec, path) -> {
                 for (int generation = spec.generation();
                         generation <= spec.generation() + site.replacements();
@@ -131,9 +132,10 @@ public record Resolver(Topology topology, Doubts doubts) {
 
     private ClusterModel resolveLeafCluster(LeafCluster leaf, ClusterModel backbone, Path leafPath) {
         var servers = new ArrayList<ServerModel>();
+        ServerSettings defaults = RouteAuthorization.addTo(leaf.defaults(), leaf.routeCredentials());
         leafPath.child("servers").forEachItem(leaf.servers(), (spec, path) -> {
             servers.add(resolveServer(
-                    spec, spec.currentName(), Role.SERVER, null, leaf.defaults(), leaf.uniqueTag(), path));
+                    spec, spec.currentName(), Role.SERVER, null, defaults, leaf.uniqueTag(), path));
         });
         Stream<ServerSettings> settings =
                 leaf.servers().stream().map(s -> s.settings().inheritFrom(leaf.defaults()));

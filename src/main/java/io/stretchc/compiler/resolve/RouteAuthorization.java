@@ -1,7 +1,10 @@
 package io.stretchc.compiler.resolve;
 
+import io.stretchc.language.topology.RouteCredentials;
+import io.stretchc.language.topology.ServerSettings;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,12 +13,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authorization of routes ({@code extra.cluster.authorization}) and of gateways ({@code extra.gateway.authorization}).
+ * Authorization of routes and of gateways. In a resolved server, both are among the extra settings, as {@code
+ * cluster.authorization} and {@code gateway.authorization}, wherever the topology declares them.
  * nats-server requires the credentials from every inbound connection, and takes those for an outbound one from its URL
  * (2.9 to 2.15). A configuration cannot use a variable inside a URL, so the complete list of URLs is one variable.
  */
 public final class RouteAuthorization {
     private RouteAuthorization() {}
+
+    /** Adds the declared route credentials, if there are any, to the default settings of a cluster's servers. */
+    static ServerSettings addTo(ServerSettings defaults, @Nullable RouteCredentials credentials) {
+        if (credentials == null) {
+            return defaults;
+        }
+        var entries = new ArrayList<Setting.Entry>();
+        entries.add(new Setting.Entry("user", new Setting.Text(credentials.user())));
+        entries.add(new Setting.Entry("password", new Setting.Variable(credentials.password().variable())));
+        if (credentials.timeoutSeconds() != null) {
+            entries.add(new Setting.Entry("timeout", new Setting.Literal(credentials.timeoutSeconds().toString())));
+        }
+        var authorization = Setting.Block.of("cluster", Setting.Block.of("authorization", new Setting.Block(entries)));
+        return defaults.withExtra(authorization.mergeOver(defaults.extra()));
+    }
 
     /** Returns the {@code authorization} block of the routes, or null if there is none. */
     public static Setting.@Nullable Block of(ServerModel server) {

@@ -5,9 +5,11 @@ import io.stretchc.language.topology.Limits;
 import io.stretchc.language.topology.Monitoring;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.release.ServerFact;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -84,6 +86,12 @@ public record ServerModel(
      */
     public boolean isDerived() {
         return role.votesOnly() && isDeclared() && path.equals(Path.ROOT);
+    }
+
+    /** Returns whether its {@code max_connections} would make a version reject every client. */
+    public boolean rejectsAllClientsOn(ServerVersion version) {
+        Integer maxConnections = limits.maxConnections();
+        return maxConnections != null && maxConnections < 1 && ServerFact.NO_CONNECTIONS_BELOW_ONE.isTrueFor(version);
     }
 
     public HostPort clientAddress() {

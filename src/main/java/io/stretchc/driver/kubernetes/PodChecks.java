@@ -210,7 +210,20 @@ final class PodChecks {
     /** Standby servers connect to each other by the names that they advertise. */
     private void checkCertificate(ServerModel standby, TlsBlock tls, Release release, Map<String, String> files)
             throws HostException {
-        String path = standby.expandPlaceholders(tls.certFile());
+        List<String> paths = tls.certFiles().stream().map(standby::expandPlaceholders).toList();
+        boolean hasName = false;
+        for (String path : paths) {
+            hasName |= CertificateNames.of(readCertificate(path, release, files)).matchesHost(standby.host());
+        }
+        if (standby.advertise() && !hasName) {
+            throw new ProblemException(Kind.CERTIFICATE, """
+                    Other standby servers could not connect: the certificate `%s` is not valid for `%s`. Add that name.""", paths.get(0), standby.host());
+        }
+    }
+
+    /** Reads a certificate, which must not have expired. */
+    private X509Certificate readCertificate(String path, Release release, Map<String, String> files)
+            throws HostException {
         String inSecret = files.get(path.replace(PodLayout.DIRECTORY + "/", ""));
         byte[] pem = (inSecret == null ? release.shell().read(path) : inSecret).getBytes(StandardCharsets.UTF_8);
         X509Certificate certificate;
@@ -223,9 +236,6 @@ final class PodChecks {
         if (certificate.getNotAfter().toInstant().isBefore(hosts.clock().now())) {
             throw new ProblemException(Kind.CERTIFICATE, "The certificate `%s` has expired. Renew it.", path);
         }
-        if (standby.advertise() && !CertificateNames.of(certificate).matchesHost(standby.host())) {
-            throw new ProblemException(Kind.CERTIFICATE, """
-                    Other standby servers could not connect: the certificate `%s` is not valid for `%s`. Add that name.""", path, standby.host());
-        }
+        return certificate;
     }
 }

@@ -7,6 +7,7 @@ import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.HostProblem.Kind;
 import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.Tls;
+import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.platform.tls.CertificateNames;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,11 +43,10 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         }
         if (problems.isEmpty()) {
             for (String kind : Tls.KINDS) {
-                Optional.ofNullable(hosts.cluster().tls().forKind(kind))
-                        .map(tls -> server().model().expandPlaceholders(tls.certFile()))
-                        .filter(path -> server().files().contains(path))
-                        .flatMap(path -> checkCertificate(path, kind))
-                        .ifPresent(problems::add);
+                TlsBlock tls = hosts.cluster().tls().forKind(kind);
+                if (tls != null) {
+                    problems.addAll(checkCertificates(tls, kind));
+                }
             }
         }
         return problems;
@@ -115,11 +115,24 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         return hosts.secrets().suggestedPath(server(), path);
     }
 
-    private Optional<HostProblem> checkCertificate(String path, String kind) {
+    /** Every certificate must be valid, but only one of a list needs the name of the host. */
+    private List<HostProblem> checkCertificates(TlsBlock tls, String kind) {
+        List<String> paths = tls.certFiles().stream()
+                .map(server().model()::expandPlaceholders)
+                .filter(server().files()::contains)
+                .toList();
+        boolean needsName = VERIFIED_BY_NAME.contains(kind)
+                && paths.stream().allMatch(path -> checkCertificate(path, /* needsName= */ true).isPresent());
+        return paths.stream()
+                .flatMap(path -> checkCertificate(path, needsName).stream())
+                .toList();
+    }
+
+    private Optional<HostProblem> checkCertificate(String path, boolean needsName) {
         String pem = revision.findTransfer(SecretTransfer.Kind.FILE, path)
                 .map(transfer -> transfer.secret().text())
                 .orElseGet(() -> host.certificates(path));
-        return findDefect(pem, kind)
+        return findDefect(pem, needsName)
                 .map(defect -> HostProblem.of(
                         host.host(),
                         Kind.CERTIFICATE,
@@ -130,7 +143,7 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
     }
 
     /** The validity is checked by the host's clock. */
-    private Optional<String> findDefect(String pem, String kind) {
+    private Optional<String> findDefect(String pem, boolean needsName) {
         X509Certificate certificate;
         try {
             String first = pem.substring(Math.max(0, pem.indexOf("-----BEGIN CERTIFICATE-----")));
@@ -147,7 +160,7 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         if (notBefore.isAfter(host.time())) {
             return Optional.of("is not valid before " + notBefore);
         }
-        return VERIFIED_BY_NAME.contains(kind)
+        return needsName
                         && !CertificateNames.of(certificate).matchesHost(host.host())
                 ? Optional.of("does not have this host's name in its `subjectAltName`")
                 : Optional.empty();

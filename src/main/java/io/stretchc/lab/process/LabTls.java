@@ -26,7 +26,8 @@ final class LabTls {
         TlsBlock routes = tls.forKind("cluster");
         boolean kept = routes != null
                 && servers.stream()
-                        .allMatch(s -> isValidFor(s.expandPlaceholders(routes.certFile()), address.apply(s)));
+                        .allMatch(s -> routes.certFiles().stream()
+                                .allMatch(file -> isValidFor(s.expandPlaceholders(file), address.apply(s))));
         return kept ? new Tls(Map.of("cluster", routes)) : Tls.NONE;
     }
 

@@ -42,6 +42,7 @@ public enum Code {
     TP114(HINT, "Lifecycle commands do not name the server"),
     TP115(ERROR, "`max_payload` exceeds `max_pending`"),
     TP116(ERROR, "Server cannot run as a pod"),
+    TP117(WARNING, "`max_connections` rejects every client"),
     AC101(WARNING, "No system account user"),
     AC102(ERROR, "More than one system account"),
     AC103(ERROR, "Account settings in operator mode"),

@@ -7,6 +7,7 @@ import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
 import io.stretchc.language.topology.Bytes;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -120,6 +121,22 @@ record Fields(@Nullable SourceNode node) {
     @Nullable
     Bytes getBytes(String key) {
         return Bytes.parse(numberText(key)).orElse(null);
+    }
+
+    /** Returns the text of a duration for {@link Age#parse}, also if it is a number such as {@code 0.0}. */
+    @Nullable
+    String getDuration(String key) {
+        return getString(key) == null ? null : numberText(key);
+    }
+
+    /** Reads a number that need not be whole. */
+    @Nullable
+    BigDecimal getDecimal(String key) {
+        try {
+            return new BigDecimal(numberText(key));
+        } catch (NumberFormatException e) {
+            return null;
+        }
     }
 
     /** Reads a list of mappings. An item of another type is read as empty, so that indices still match the file. */

@@ -9,10 +9,12 @@ import io.stretchc.language.topology.LeafCluster;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Limits;
 import io.stretchc.language.topology.Monitoring;
+import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.PlacementName;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.Recovery;
+import io.stretchc.language.topology.RouteCredentials;
 import io.stretchc.language.topology.RouteSeeds;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSettings;
@@ -27,6 +29,7 @@ import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UniqueTag;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,7 @@ public final class TopologyReader {
                 versionOverride != null ? versionOverride : readVersion(fields),
                 readUniqueTag(fields),
                 readRouteSeeds(fields.child("routes")),
+                fields.child("routes").getObject("authorization", TopologyReader::readRouteCredentials),
                 readRecovery(fields),
                 fields.getBoolean("fencing"));
     }
@@ -92,6 +96,13 @@ public final class TopologyReader {
             return new RouteSeeds(routes.getInteger("seeds_per_site", DEFAULT_SEEDS_PER_SITE));
         }
         return new RouteSeeds(null);
+    }
+
+    private static RouteCredentials readRouteCredentials(Fields fields) {
+        return new RouteCredentials(
+                fields.getRequiredString("user"),
+                new Password.Environment(fields.child("password").getRequiredString("env")),
+                fields.getDecimal("timeout"));
     }
 
     private static Recovery readRecovery(Fields cluster) {
@@ -177,6 +188,7 @@ public final class TopologyReader {
                 fields.getString("domain"),
                 readUniqueTag(fields),
                 readRouteSeeds(fields.child("routes")),
+                fields.child("routes").getObject("authorization", TopologyReader::readRouteCredentials),
                 readServerSettings(fields.child("defaults")),
                 fields.getObjects("servers", TopologyReader::readServer),
                 AccessReader.read(fields),
@@ -218,15 +230,22 @@ public final class TopologyReader {
     }
 
     private static TlsBlock readTlsBlock(Fields fields) {
+        boolean listsCertificates = fields.has("certs");
         return new TlsBlock(
-                fields.getRequiredString("cert_file"),
-                fields.getRequiredString("key_file"),
+                listsCertificates
+                        ? fields.getObjects("certs", TopologyReader::readKeyPair)
+                        : List.of(readKeyPair(fields)),
+                listsCertificates,
                 fields.getString("ca_file"),
                 fields.isTrue("verify"),
                 fields.isTrue("verify_and_map"),
                 fields.getString("timeout"),
                 fields.isTrue("handshake_first"),
                 SettingReader.readExtra(fields));
+    }
+
+    private static TlsBlock.KeyPairFiles readKeyPair(Fields fields) {
+        return new TlsBlock.KeyPairFiles(fields.getRequiredString("cert_file"), fields.getRequiredString("key_file"));
     }
 
     private static Lifecycle readLifecycle(Fields fields) {

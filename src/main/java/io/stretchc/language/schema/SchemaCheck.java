@@ -22,7 +22,7 @@ public record SchemaCheck(TopologySchema schema) {
     private static final int MAX_DIAGNOSTICS = 200;
     /** Keywords that one value can violate together. Only the first of them in this order is reported. */
     private static final List<String> FORM_KEYWORDS =
-            List.of("type", "const", "enum", "minLength", "pattern", "maxLength");
+            List.of("type", "const", "enum", "minLength", "pattern", "maxLength", QuantityRanges.KEYWORD);
 
     /**
      * The result of the validation.

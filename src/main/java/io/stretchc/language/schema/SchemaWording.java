@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  */
 record SchemaWording(SchemaViolation violation, String name) {
     private static final int MAX_EXAMPLES = 3;
+    private static final String REMOVE_STREAM_SETTING =
+            "Remove it. Buckets do not support all stream settings, and `history` and `ttl` apply only to buckets.";
 
     Code code() {
         return switch (violation.keyword()) {
@@ -64,8 +66,9 @@ record SchemaWording(SchemaViolation violation, String name) {
             case "minimum" -> "Use a value of at least " + rule + ".";
             case "maximum" -> "Use a value of at most " + rule + ".";
             case "minLength" -> "Set a value" + exampleClause(violation.schema()) + ".";
-            case "not" ->
-                "Remove it. Buckets do not support all stream settings, and `history` and `ttl` apply only to buckets.";
+            case "not" -> violation.schema().path("description").asText(REMOVE_STREAM_SETTING);
+            case QuantityRanges.KEYWORD ->
+                "Use a smaller value. nats-server holds sizes below 8 EiB, and durations of up to 292 years.";
             case "maxLength" -> "Shorten the value to at most " + rule + " characters.";
             default -> suggestForm();
         };

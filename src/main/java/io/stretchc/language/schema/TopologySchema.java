@@ -83,7 +83,10 @@ public final class TopologySchema {
     }
 
     List<SchemaViolation> validate(JsonNode value) {
-        return validator.validate(value).stream().map(this::toViolation).toList();
+        return Stream.concat(
+                        validator.validate(value).stream().map(this::toViolation),
+                        new QuantityRanges(this).findViolations(value).stream())
+                .toList();
     }
 
     private SchemaViolation toViolation(Error error) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A number of bytes; -1 means no limit. */
 public record Bytes(long count) {
-    private static final Pattern SIZE = Pattern.compile("(-1|\\d{1,18})(?: ?([KMGT])(B|I|IB)?)?");
+    private static final Pattern SIZE = Pattern.compile("(-1|\\d{1,19})(?: ?([KMGT])(B|I|IB)?| ?B)?");
 
     /** Returns the value of a limit, or 0 if it is absent or unlimited. */
     public static long limitOrZero(@Nullable Bytes limit) {
@@ -17,7 +17,7 @@ public record Bytes(long count) {
 
     /**
      * Reads {@code 10GB} as nats-server does (2.9 to 2.15): {@code K M G T} are powers of 1,000; followed by {@code B},
-     * {@code i} or {@code iB} they are powers of 1,024. Case does not matter.
+     * {@code i} or {@code iB} they are powers of 1,024. Case does not matter, and {@code B} alone means bytes.
      */
     public static Optional<Bytes> parse(String text) {
         Matcher matcher = SIZE.matcher(text.toUpperCase(Locale.ROOT));
@@ -32,7 +32,7 @@ public record Bytes(long count) {
                 count = Math.multiplyExact(count, base);
             }
             return count < 0 && power > 0 ? Optional.empty() : Optional.of(new Bytes(count));
-        } catch (ArithmeticException e) {
+        } catch (ArithmeticException | NumberFormatException e) {
             return Optional.empty();
         }
     }

@@ -13,6 +13,7 @@ public record ClusterSpec(
         @Nullable ServerVersion version,
         UniqueTag uniqueTag,
         RouteSeeds routes,
+        @Nullable RouteCredentials routeCredentials,
         Recovery recovery,
         @Nullable Boolean fencing) {
     /** Returns whether a server must prove that it is still a member before it starts after a boot. On by default. */

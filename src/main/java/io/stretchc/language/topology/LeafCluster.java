@@ -9,6 +9,7 @@ public record LeafCluster(
         @Nullable String domain,
         UniqueTag uniqueTag,
         RouteSeeds routes,
+        @Nullable RouteCredentials routeCredentials,
         ServerSettings defaults,
         List<ServerSpec> servers,
         Access access,

@@ -35,6 +35,11 @@ public record ServerSettings(
                 extra.mergeOver(base.extra));
     }
 
+    public ServerSettings withExtra(Setting.Block newExtra) {
+        return new ServerSettings(
+                host, listen, advertise, ports, storeDir, monitoring, limits, jetstream, syncInterval, tags, newExtra);
+    }
+
     static <T> @Nullable T ownOrInherited(@Nullable T own, @Nullable T inherited) {
         return own == null ? inherited : own;
     }

@@ -22,6 +22,11 @@ public sealed interface Setting {
     record Block(List<Entry> entries) implements Setting {
         public static final Block EMPTY = new Block(List.of());
 
+        /** Returns a block with one setting. */
+        public static Block of(String name, Setting value) {
+            return new Block(List.of(new Entry(name, value)));
+        }
+
         /** Returns the setting with this name, or null. Like nats-server, it ignores case. */
         public @Nullable Setting get(String name) {
             for (Entry entry : entries) {

@@ -1,14 +1,27 @@
 package io.stretchc.language.topology;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The TLS settings for one kind of connection. Files are given by their path on the server. */
+/**
+ * The TLS settings for one kind of connection. Files are given by their path on the server.
+ *
+ * @param certificates in the order of the topology; the first is presented unless another matches the requested name
+ * @param listsCertificates whether they are declared as the list {@code certs}, which older versions do not have
+ */
 public record TlsBlock(
-        String certFile,
-        String keyFile,
+        List<KeyPairFiles> certificates,
+        boolean listsCertificates,
         @Nullable String caFile,
         boolean verify,
         boolean verifyAndMap,
         @Nullable String timeout,
         boolean handshakeFirst,
-        Setting.Block extra) {}
+        Setting.Block extra) {
+    /** The files of a certificate and its private key. */
+    public record KeyPairFiles(String certFile, String keyFile) {}
+
+    public List<String> certFiles() {
+        return certificates.stream().map(KeyPairFiles::certFile).toList();
+    }
+}

@@ -72,7 +72,7 @@ class SchemaCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-5", "1.5", "1e-3", "1e999999999", "10 PB", "10GBB", "0x10", "010"})
+    @ValueSource(strings = {"-5", "1.5", "1e-3", "1e999999999", "10 PB", "10GBB", "0x10", "010", "99999999999TB"})
     void invalidSizeIsRejectedEvenIfItIsANumber(String size) {
         assertThat(check(topologyWith("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
                 .extracting(Diagnostic::code)
@@ -80,7 +80,7 @@ class SchemaCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-1", "0", "1024", "10GB", "\"10 GiB\"", "2Mi"})
+    @ValueSource(strings = {"-1", "0", "1024", "10GB", "\"10 GiB\"", "2Mi", "10gb", "10g", "512B", "1e6"})
     void sizeIsAcceptedWithAndWithoutAUnit(String size) {
         assertThat(check(topologyWith("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
                 .isEmpty();

@@ -17,6 +17,11 @@ class AgeTest {
         "2m, 120000000000",
         "1h30m, 5400000000000",
         "30d, 2592000000000000",
+        "1w, 604800000000000",
+        "1M, 2592000000000000",
+        "1y1d, 31622400000000000",
+        "0, 0",
+        "-1, 0",
         "0s, 0"
     })
     void durationIsTheSumOfItsParts(String text, String nanoseconds) {
@@ -24,7 +29,7 @@ class AgeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "5 s", "s", "1h30", "1w", "-1s"})
+    @ValueSource(strings = {"", "5", "5 s", "s", "1h30", "1mo", "1H", "293y", "-1s"})
     void malformedDurationIsRejected(String text) {
         assertThat(Age.parse(text)).isEmpty();
     }
@@ -34,5 +39,11 @@ class AgeTest {
         assertThat(Age.parse("24h")).isEqualTo(Age.parse("1d"));
         assertThat(Age.parse("90s").orElseThrow()).isGreaterThan(Age.parse("1m").orElseThrow());
         assertThat(Age.parse("0h").orElseThrow().isZero()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1d", "1w", "1M", "1y", "-1"})
+    void natsServerDoesNotHaveTheUnitsOfTheCli(String text) {
+        assertThat(Age.parseServerSyntax(text)).isEmpty();
     }
 }

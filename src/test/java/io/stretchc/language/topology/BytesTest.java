@@ -13,6 +13,7 @@ class BytesTest {
         "0, 0",
         "-1, -1",
         "1024, 1024",
+        "1024B, 1024",
         "1k, 1000",
         "1K, 1000",
         "1kb, 1024",
@@ -45,7 +46,7 @@ class BytesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", "GB", "1B", "1iB", "1i", "1KBB", "1 ", " 1", "1  GB", "1.5GB", "-2", "-1K", "1P", "0x10", "1e3",
+                "", "GB", "1iB", "1i", "1KBB", "1 ", " 1", "1  GB", "1.5GB", "-2", "-1K", "1P", "0x10", "1e3",
                 "+1", "1_000", "١"
             })
     void malformedSizeIsRejected(String text) {

@@ -76,6 +76,16 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
 
                 Pass version %s or later.""", newer.get(), target, newer.get());
         }
+        List<ServerModel> closed = context.cluster().servers().stream()
+                .filter(server -> server.rejectsAllClientsOn(target))
+                .toList();
+        if (!closed.isEmpty()) {
+            findings.refuse(Reason.VERSIONS, """
+                %s would reject every client after the upgrade. On nats-server %s, that is the meaning of a
+                `max_connections` below 1.
+
+                Set `max_connections: 2147483647`, and apply that change first.""", ServerModel.names(closed), target);
+        }
     }
 
     @Override
