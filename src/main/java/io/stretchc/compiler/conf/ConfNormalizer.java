@@ -42,7 +42,7 @@ public final class ConfNormalizer {
     /** Lists that may be written as a single string. */
     private static final Set<String> LIST_SETTINGS = Set.of("server_tags", "urls", "routes");
 
-    private static final Set<String> ORDERED_LISTS = Set.of("cipher_suites", "curve_preferences");
+    private static final Set<String> ORDERED_LISTS = Set.of("cipher_suites", "curve_preferences", "certs", "certificates");
 
     private static final Set<String> LISTENER_BLOCKS =
             Set.of("top", "cluster", "leafnodes", "gateway", "websocket", "mqtt");
@@ -88,35 +88,35 @@ public final class ConfNormalizer {
         });
         if (LISTENER_BLOCKS.contains(kind)) {
             normalizeListenAddress(block, kind);
+            AuthorizationNormalizer.dropDefaultTimeout(block);
         }
         if (kind.equals("cluster")) {
-            dropUnusedRouteCredentials(block);
+            AuthorizationNormalizer.dropUnusedRouteCredentials(block);
+        }
+        if (kind.equals("remote") && Boolean.TRUE.equals(block.get("no_randomize"))) {
+            restoreOrderOfUrls(block, raw);
         }
         if (kind.equals("top")) {
+            AuthorizationNormalizer.normalizeClientAuthorization(block);
             block.entrySet()
                     .removeIf(e -> IGNORED_IF_EMPTY.contains(e.getKey())
                             && e.getValue() instanceof ConfBlock nested
                             && nested.isEmpty());
             normalizeGateway(block);
             normalizeStoreDirectory(block);
-            normalizeSingleUser(block.block("authorization"));
             normalizeMonitoring(block, "http");
             normalizeMonitoring(block, "https");
         }
         return block;
     }
 
-    /** Without {@code authorization}, no server asks for the credentials in a route URL. */
-    private static void dropUnusedRouteCredentials(ConfBlock cluster) {
-        List<?> urls = cluster.list("routes");
-        if (!cluster.containsKey("authorization")
-                && urls.stream().anyMatch(url -> url.toString().contains("@"))) {
-            List<?> withoutCredentials = urls.stream()
-                    .map(url -> url.toString().replaceFirst("//[^/@]*@", "//"))
-                    .sorted()
-                    .toList();
-            cluster.put("routes", withoutCredentials, cluster.location("routes"));
-        }
+    /** With {@code no_randomize}, a leaf node tries its URLs in the order in which they are written. */
+    private static void restoreOrderOfUrls(ConfBlock remote, ConfBlock raw) {
+        raw.forEach((written, value) -> {
+            if (written.matches("(?i)urls?") && value instanceof List<?> urls && !urls.isEmpty()) {
+                remote.put("urls", urls);
+            }
+        });
     }
 
     /** Returns null for a value that means the same as an absent setting. */
@@ -231,9 +231,11 @@ public final class ConfNormalizer {
             ConfBlock normalized = normalizeBlock(nested, kind);
             return Boolean.FALSE.equals(normalized.get("enabled")) ? null : normalized;
         }
-        boolean enabled =
-                Boolean.TRUE.equals(value) || List.of("enabled", "enable").contains(value);
-        return enabled ? new ConfBlock() : null;
+        return switch (value.toString().toLowerCase(Locale.ROOT)) {
+            case "true", "enabled", "enable" -> new ConfBlock();
+            case "false", "disabled", "disable" -> null;
+            default -> value; // an unresolved variable, or a word that nats-server refuses
+        };
     }
 
     /** A subject or a list of subjects is short for {@code allow}. */
@@ -320,26 +322,9 @@ public final class ConfNormalizer {
         return bareIpv6 ? "[" + host + "]" : host;
     }
 
+    /** Only the client listener has a default port. Any other is disabled without a port. */
     private static String defaultPort(String kind) {
-        return switch (kind) {
-            case "top" -> "4222";
-            case "cluster" -> "6222";
-            default -> "";
-        };
-    }
-
-    /** Turns a top-level {@code user} and {@code password} into a list of one user. */
-    private static void normalizeSingleUser(ConfBlock authorization) {
-        if (authorization.containsKey("user")) {
-            var user = new ConfBlock();
-            for (String name : List.of("user", "password")) {
-                Object value = authorization.remove(name);
-                if (value != null) {
-                    user.put(name, value, authorization.location(name));
-                }
-            }
-            authorization.put("users", List.of(user), authorization.location("user"));
-        }
+        return kind.equals("top") ? "4222" : "";
     }
 
     /** Reduces a monitoring address to its port, unless its host differs from that of the client listener. */
