@@ -301,7 +301,7 @@ class ArchitectureTest {
         "picocli.., cli",
         "com.hubspot.., platform.template",
         "com.networknt.., language.schema",
-        "org.yaml.., language.syntax",
+        "org.yaml.., language.syntax importer.deployment",
         "com.github.difflib.., render",
         "java.net.http.., binary",
         "io.nats.., nats lab.nats"

@@ -1,5 +1,6 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.importer.ConfFileKind;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.session.CommandExitException;
@@ -65,7 +66,7 @@ final class DiffCommand extends AbstractCommand {
             index = "0",
             paramLabel = "OLD",
             description =
-                    "The state before the change: a topology file, git:REV:path, a snapshot from `observe` (.json), a server configuration (.conf), or a directory of configurations.")
+                    "The state before the change: a topology file, git:REV:path, a snapshot from `observe` (.json), or a file or directory that `import` reads.")
     private String oldFile;
 
     @Parameters(
@@ -138,8 +139,9 @@ final class DiffCommand extends AbstractCommand {
     }
 
     private Result compare(Console console) throws ConfException {
-        boolean isSnapshot = oldFile.endsWith(".json");
-        if (!isSnapshot && !ConfFiles.namesConfigurations(oldFile)) {
+        boolean isConfiguration = ConfFileKind.namesConfigurations(oldFile);
+        boolean isSnapshot = !isConfiguration && oldFile.endsWith(".json");
+        if (!isSnapshot && !isConfiguration) {
             return compareTopologies(console);
         }
         if (failsOnCritical || format == Format.github) {
@@ -155,7 +157,7 @@ final class DiffCommand extends AbstractCommand {
     private TopologyDiff compareWithConfigurations(Console console) throws ConfException {
         ResolvedTopology after = TopologyLoader.read(console, newFile, null);
         return Comparisons.of(console)
-                .of(ConfFiles.read(List.of(oldFile), after.backbone().name(), console), after);
+                .of(ConfFiles.read(List.of(oldFile), after.backbone(), console), after);
     }
 
     private TopologyDiff compareWithSnapshot(Console console) {

@@ -4,6 +4,7 @@ import io.stretchc.application.importer.ImportRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import java.util.List;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "Create a topology from existing server configurations, or from a live cluster.",
             "Included files are read too. A live cluster does not report users, secrets or certificates, so the command lists what you must add.",
             "Secrets are not written to the topology. They go into separate files that the compiled configurations include, so a reload is enough to switch over.",
-            "Exits with code 3 if the topology does not reproduce a setting, and lists each with its file and line."
+            "Exits with code 3 if the topology does not reproduce a setting, or if a part of the input could not be compared, and lists each with its file and line."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -38,7 +39,7 @@ final class ImportCommand extends AbstractCommand {
             paramLabel = "[FILE...]",
             hideParamSyntax = true,
             description =
-                    "The configuration files of all servers, or directories that contain them. Also accepts a ConfigMap, values of the official Helm chart, a Compose file or a systemd unit.")
+                    "The configuration files of all servers, or directories that contain them. Also accepts Kubernetes manifests, values of the official Helm chart, Compose files and systemd units. Helm values and Compose files are merged in the given order.")
     private List<String> configFiles = List.of();
 
     @Option(
@@ -56,6 +57,12 @@ final class ImportCommand extends AbstractCommand {
 
     @Option(names = "--cluster", paramLabel = "NAME", description = "Import only the servers of this cluster.")
     private @Nullable String cluster;
+
+    @Option(
+            names = "--helm-release",
+            paramLabel = "NAME",
+            description = "The name of the Helm release, from which the pods get their names (default: that of --cluster).")
+    private @Nullable String helmRelease;
 
     @Option(
             names = "--server-version",
@@ -78,7 +85,7 @@ final class ImportCommand extends AbstractCommand {
         return new ImportRun(console)
                 .run(
                         configFiles,
-                        cluster,
+                        new ReleaseNaming(helmRelease, cluster, null),
                         version,
                         snapshotFile,
                         connectionOptions.connection(),

@@ -67,6 +67,7 @@ public record CompiledServer(
         });
         var includes = new TreeSet<String>();
         reader.missingIncludes()
+                .keySet()
                 .forEach(path -> includes.add(
                         Path.of("/").resolve(path).normalize().toString().substring(1)));
         return new CompiledServer(

@@ -39,7 +39,7 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
     @Nullable
     Object convert(ConfBlock block, String name, String owner) {
         Object value = block.get(name);
-        if (isSecretScalar(name, value)) {
+        if (value != null && isSecretScalar(name, value)) {
             return secrets.registerVariable(block, name, owner);
         }
         if (value == null) {
@@ -73,16 +73,20 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
             return convertString(text, location);
         }
         if (value instanceof UnresolvedVariable variable) {
-            return secrets.registerVariable(variable.toString(), location, owner, "");
+            return secrets.registerVariable(variable, location, owner, "");
         }
         return value;
     }
 
     private List<Object> convertList(List<?> list, String owner, @Nullable Location location) {
+        // A variable that holds the whole list cannot stand for one item.
+        Location ofItems = location == null
+                ? null
+                : new Location(location.file(), location.line(), null, /* fromEnvironment= */ false);
         var items = new ArrayList<Object>();
         for (Object item : list) {
             String user = item instanceof ConfBlock block ? block.text("user") : null;
-            Object converted = convertValue(item, user == null ? owner : user, location);
+            Object converted = convertValue(item, user == null ? owner : user, ofItems);
             if (converted != null) {
                 items.add(converted);
             }

@@ -4,12 +4,15 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.compile.HelmValues;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.language.schema.JsonView;
-import io.stretchc.language.syntax.YamlReader;
+import io.stretchc.importer.deployment.DeployedServer;
+import io.stretchc.importer.deployment.Deployments;
+import io.stretchc.importer.deployment.InputFiles;
+import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.language.topology.ServerName;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -31,16 +34,15 @@ public final class PodDigests {
             ClusterModel cluster, ConfigCompiler compiler, UnaryOperator<@Nullable String> environment) {
         var digests = new TreeMap<ServerName, String>();
         for (ConfigFile file : HelmValues.of(cluster, compiler).files()) {
-            var values = Objects.requireNonNull(
-                    YamlReader.read(file.path(), file.text()).value());
-            var chart = new HelmChart(JsonView.of(values.root()), "");
-            for (String pod : chart.pods()) {
-                Map<String, String> podEnvironment = chart.environment(pod);
-                ConfigDigest.of(
-                                chart.configuration(),
-                                "",
-                                v -> podEnvironment.containsKey(v) ? podEnvironment.get(v) : environment.apply(v))
-                        .ifPresent(d -> digests.put(new ServerName(pod), d));
+            var context = new ReadContext(InputFiles.NONE, environment);
+            try {
+                for (DeployedServer pod : Deployments.ofHelmValues(file.path(), file.text(), context)) {
+                    ConfReader reader = pod.createReader(context);
+                    ConfigDigest.of(reader.read(pod.configurationOrigin(), pod.configurationText()), reader)
+                            .ifPresent(digest -> digests.put(new ServerName(pod.identity().name()), digest));
+                }
+            } catch (ConfException e) {
+                return Map.of(); // The values exceed a limit, so no digest is known.
             }
         }
         return digests;

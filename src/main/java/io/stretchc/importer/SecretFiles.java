@@ -13,8 +13,10 @@ import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +27,20 @@ import org.jspecify.annotations.Nullable;
  * @param originsByFile for each of these files, where its secrets were found
  * @param existingVariables the environment variables that the servers already have, each with the location that refers to it
  * @param missingVariables the environment variables that they lack, each with the location of its value; these need a restart
+ * @param missingValues the values of those variables, in configuration syntax, as far as they are known
  */
 public record SecretFiles(
         SortedMap<String, String> contentByFile,
         SortedMap<String, String> originsByFile,
         SortedMap<String, String> existingVariables,
-        SortedMap<String, String> missingVariables) {
+        SortedMap<String, String> missingVariables,
+        SortedMap<String, String> missingValues) {
+    /** The file for the variables that the servers lack, in the format of {@code kubectl --from-env-file}. */
+    public static final String VARIABLES_FILE = "variables.env";
+
     /** Stands for the credentials in the URL lists of {@link RouteAuthorization}. */
     private static final String CREDENTIALS_PLACEHOLDER = "USER:PASSWORD@";
+
     /**
      * Collects the secrets that the compiled configurations refer to.
      *
@@ -43,16 +51,7 @@ public record SecretFiles(
             List<ServerConf> running,
             ClusterModel cluster,
             ConfigCompiler compiler) {
-        var files = new SecretFiles(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-        imported.secrets().forEach((name, secret) -> {
-            if (secret.setting() != null) {
-                files.addToFile(
-                        SecretRegistry.passwordFile(name),
-                        secret.setting(),
-                        ConfText.quoted(secret.value()),
-                        secret.location());
-            }
-        });
+        SecretFiles files = ofPasswordFiles(imported);
         files.assignVariables(null, compiler.accounts(cluster).text(), imported.secrets(), Map.of());
         for (ServerModel server : cluster.servers()) {
             String file = server.extra().get("include") instanceof Setting.Text text
@@ -62,6 +61,47 @@ public record SecretFiles(
             files.assignVariables(file, text, imported.secrets(), findUrlVariables(server, cluster, running));
         }
         return files;
+    }
+
+    /** Collects the secrets of a topology that cannot be compiled, so that they are not lost while it is corrected. */
+    public static SecretFiles withoutCompiling(TopologyImporter.Imported imported) {
+        SecretFiles files = ofPasswordFiles(imported);
+        imported.secrets().forEach((name, secret) -> {
+            if (secret.setting() == null && !secret.isFromEnvironment()) {
+                files.missingValues.put(name, ConfText.quoted(secret.value()));
+            }
+        });
+        return files;
+    }
+
+    private static SecretFiles ofPasswordFiles(TopologyImporter.Imported imported) {
+        var files =
+                new SecretFiles(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        imported.secrets().forEach((name, secret) -> {
+            if (secret.setting() != null) {
+                files.addToFile(
+                        SecretRegistry.passwordFile(name),
+                        secret.setting(),
+                        ConfText.quoted(secret.value()),
+                        secret.location());
+            }
+        });
+        return files;
+    }
+
+    /** Returns the content of each file to write, by its name within the directory of secrets. */
+    public SortedMap<String, String> filesToWrite() {
+        var files = new TreeMap<String, String>();
+        contentByFile.forEach((path, content) -> files.put(path.substring(path.lastIndexOf('/') + 1), content));
+        missingValues.forEach((name, value) -> files.merge(VARIABLES_FILE, name + "=" + value + "\n", String::concat));
+        return files;
+    }
+
+    /** Returns the environment variables that the compiled configurations refer to. */
+    public Set<String> variables() {
+        var names = new TreeSet<>(existingVariables.keySet());
+        names.addAll(missingVariables.keySet());
+        return names;
     }
 
     /**
@@ -81,6 +121,9 @@ public record SecretFiles(
                 boolean needsInnerQuotes = secret != null && !isReadAsString(secret.value());
                 missingVariables.put(
                         name, location + (needsInnerQuotes ? ", including inner quotes: " + name + "='\"...\"'" : ""));
+                if (value != null) {
+                    missingValues.put(name, value);
+                }
             } else {
                 addToFile(file, name, value, location);
             }
@@ -155,7 +198,7 @@ public record SecretFiles(
     }
 
     /** Percent-encodes a user name or password for a URL. */
-    static String encodeForUrl(String text) {
+    private static String encodeForUrl(String text) {
         return Messages.percentEncode(text, "-._~");
     }
 

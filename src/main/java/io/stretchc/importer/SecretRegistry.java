@@ -2,6 +2,7 @@ package io.stretchc.importer;
 
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class SecretRegistry {
     /** The directory of the files with secrets, beside {@code accounts.conf}. */
     static final String DIRECTORY = "secrets/";
-
-    private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$[A-Za-z_]\\w*");
 
     /** Where the servers will read the secrets that are now written in their configurations. */
     enum Storage {
@@ -52,10 +50,10 @@ final class SecretRegistry {
      * @param owner whose secret it is, such as a user; the first part of a new variable's name
      */
     YamlMap registerVariable(ConfBlock block, String setting, String owner) {
-        return registerVariable(String.valueOf(block.get(setting)), block.location(setting), owner, setting);
+        return registerVariable(Objects.requireNonNull(block.get(setting)), block.location(setting), owner, setting);
     }
 
-    YamlMap registerVariable(String value, @Nullable Location location, String owner, String setting) {
+    YamlMap registerVariable(Object value, @Nullable Location location, String owner, String setting) {
         return new YamlMap()
                 .add("env", register(preferredName(value, location, owner, setting), null, value, location));
     }
@@ -63,7 +61,7 @@ final class SecretRegistry {
     /** Registers a user's password or token, and returns a reference to it: as a file of its own where possible. */
     YamlMap registerPassword(ConfBlock block, String setting, String owner) {
         Location location = block.location(setting);
-        String value = String.valueOf(block.get(setting));
+        Object value = Objects.requireNonNull(block.get(setting));
         if (!usesFiles() || isFromEnvironment(value, location)) {
             return registerVariable(value, location, owner, setting);
         }
@@ -99,9 +97,9 @@ final class SecretRegistry {
     }
 
     /** A variable that the configuration already refers to keeps its name. */
-    private static String preferredName(String value, @Nullable Location location, String owner, String setting) {
-        if (VARIABLE_REFERENCE.matcher(value).matches()) {
-            return value.substring(1);
+    private static String preferredName(Object value, @Nullable Location location, String owner, String setting) {
+        if (value instanceof UnresolvedVariable unresolved) {
+            return unresolved.variable();
         }
         String variable = location == null ? null : location.variable();
         return variable == null ? variableName(owner, setting) : variable.replaceAll("\\W", "_");
@@ -109,23 +107,29 @@ final class SecretRegistry {
 
     /** Returns the name of the secret, which has a numeric suffix if another secret has the preferred one. */
     private String register(
-            String preferredName, @Nullable String fileSetting, String value, @Nullable Location location) {
+            String preferredName, @Nullable String fileSetting, Object value, @Nullable Location location) {
+        var secret = new Secret(
+                fileSetting, value.toString(), Objects.toString(location, ""), isFromEnvironment(value, location));
         String name = preferredName;
-        for (int suffix = 2; isTakenByAnother(name, fileSetting, value); suffix++) {
+        for (int suffix = 2; isTakenByAnother(name, secret); suffix++) {
             name = preferredName + "_" + suffix;
         }
-        secretsByName.putIfAbsent(
-                name,
-                new Secret(fileSetting, value, Objects.toString(location, ""), isFromEnvironment(value, location)));
+        secretsByName.putIfAbsent(name, secret);
         return name;
     }
 
-    private boolean isTakenByAnother(String name, @Nullable String fileSetting, String value) {
+    /** A variable that the servers already have stays one variable, even if its value differs between them. */
+    private boolean isTakenByAnother(String name, Secret secret) {
         Secret existing = secretsByName.get(name);
-        return existing != null && !(existing.value().equals(value) && Objects.equals(existing.setting(), fileSetting));
+        if (existing == null || (existing.isFromEnvironment() && secret.isFromEnvironment())) {
+            return false;
+        }
+        return !existing.value().equals(secret.value())
+                || !Objects.equals(existing.setting(), secret.setting())
+                || existing.isFromEnvironment() != secret.isFromEnvironment();
     }
 
-    private static boolean isFromEnvironment(String value, @Nullable Location location) {
-        return VARIABLE_REFERENCE.matcher(value).matches() || (location != null && location.fromEnvironment());
+    private static boolean isFromEnvironment(Object value, @Nullable Location location) {
+        return value instanceof UnresolvedVariable || (location != null && location.fromEnvironment());
     }
 }

@@ -4,9 +4,13 @@ import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
+import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.compiler.conf.InputLimit;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.importer.deployment.DeployedServer;
 import io.stretchc.language.topology.ServerVersion;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -23,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings its settings, normalized by {@link ConfNormalizer}
  * @param version the nats-server version; null if it is unknown
  * @param digest the digest that a server reports when it runs this file; null if it is unknown
+ * @param traits what else is known about the server
  */
 public record ServerConf(
         String file,
@@ -30,7 +35,16 @@ public record ServerConf(
         boolean hasExplicitName,
         ConfBlock settings,
         @Nullable ServerVersion version,
-        @Nullable String digest) {
+        @Nullable String digest,
+        Set<Trait> traits) {
+    /** A fact about a server that its settings do not show. */
+    public enum Trait {
+        /** It runs in Kubernetes, where secrets come from the environment and not from files. */
+        POD,
+        /** It is one of several servers that share a file, and its name is derived from the routes. */
+        NAMED_AFTER_ROUTE
+    }
+
     static final String ALL_INTERFACES = "0.0.0.0";
     /** Joins the files under {@code include}, where the reader lists those that it could not find. */
     static final String INCLUDE_SEPARATOR = ", ";
@@ -43,19 +57,19 @@ public record ServerConf(
 
     /** Creates a configuration with an unknown version and digest. */
     public ServerConf(String file, String name, boolean named, ConfBlock meaning) {
-        this(file, name, named, meaning, null, null);
+        this(file, name, named, meaning, null, null, Set.of());
     }
 
     public ServerConf withVersion(@Nullable ServerVersion version) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, digest);
+        return new ServerConf(file, name, hasExplicitName, settings, version, digest, traits);
     }
 
     public ServerConf withDigest(@Nullable String newDigest) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest);
+        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest, traits);
     }
 
     public ServerConf withSettings(ConfBlock newSettings) {
-        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest);
+        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest, traits);
     }
 
     /** Normalizes a configuration. A server without {@code server_name} is named after its file. */
@@ -68,6 +82,21 @@ public record ServerConf(
         ConfBlock normalized = ConfNormalizer.normalize(conf);
         String name = normalized.text("server_name");
         return new ServerConf(file, name == null ? defaultName : name, name != null, normalized);
+    }
+
+    /** Normalizes the configuration of a deployed server, to which its command line has been applied. */
+    public static ServerConf of(DeployedServer server, ConfBlock conf) {
+        DeployedServer.Identity identity = server.identity();
+        ServerConf named = of(server.configurationOrigin(), identity.name(), conf);
+        boolean isPod = identity.platform() == DeployedServer.Platform.KUBERNETES;
+        return new ServerConf(
+                named.file,
+                named.name,
+                named.hasExplicitName,
+                named.settings,
+                identity.version(),
+                null,
+                isPod ? Set.of(Trait.POD) : Set.of());
     }
 
     /** Wraps the settings that a server reported. They contain no users, permissions, secrets or certificate files. */
@@ -84,18 +113,22 @@ public record ServerConf(
      * Returns the servers that run with this configuration. If it takes {@code server_name} from the environment, as in
      * a Kubernetes StatefulSet, that is one server for each route; otherwise it is this one.
      */
-    public List<ServerConf> expandToServers() {
+    public List<ServerConf> expandToServers() throws ConfException {
         List<String> names = routes().stream()
                 .map(r -> r.replaceFirst("[.:].*", ""))
                 .filter(n -> n.matches("[A-Za-z][A-Za-z0-9_-]*"))
                 .distinct()
                 .toList();
-        return !(settings.get("server_name") instanceof UnresolvedVariable) || names.size() < 2
-                ? List.of(this)
-                : names.stream()
-                        .map(n -> new ServerConf(
-                                file, n, /* hasExplicitName= */ true, settings.with("server_name", n), version, null))
-                        .toList();
+        if (!(settings.get("server_name") instanceof UnresolvedVariable) || names.size() < 2) {
+            return List.of(this);
+        }
+        InputLimit.SERVERS.check(names.size(), file);
+        Set<Trait> newTraits = EnumSet.of(Trait.NAMED_AFTER_ROUTE);
+        newTraits.addAll(traits);
+        return names.stream()
+                .map(n -> new ServerConf(
+                        file, n, /* hasExplicitName= */ true, settings.with("server_name", n), version, null, newTraits))
+                .toList();
     }
 
     /** Returns whether a file looks like the main configuration of a server, and not like an included fragment. */

@@ -55,9 +55,6 @@ public final class TopologyImporter {
     private final SiteGuess siteGuess;
     private final SecretRegistry secrets;
 
-    /** True for the pods of Kubernetes. */
-    private final boolean isNameFromEnvironment;
-
     /** The lines of the header comment that ask the user to review something. */
     private final List<String> notes = new ArrayList<>();
 
@@ -67,10 +64,8 @@ public final class TopologyImporter {
         this.servers = servers;
         this.firstServer = servers.get(0);
         this.siteGuess = SiteGuess.of(servers);
-        Location nameLocation = firstServer.settings().location("server_name");
-        this.isNameFromEnvironment = nameLocation != null && nameLocation.fromEnvironment();
         this.secrets = new SecretRegistry(
-                firstServer.isReported() || isNameFromEnvironment
+                firstServer.isReported() || firstServer.traits().contains(ServerConf.Trait.POD)
                         ? SecretRegistry.Storage.ENVIRONMENT
                         : SecretRegistry.Storage.FILES);
     }
@@ -225,9 +220,7 @@ public final class TopologyImporter {
                     "Ports: routes to " + abbreviate(withPublishedPort)
                             + " use another port than the listener, as with published container ports. `ports.cluster` is the port in the routes.");
         }
-        boolean shareOneFile =
-                servers.size() > 1 && servers.stream().allMatch(s -> s.file().equals(firstServer.file()));
-        if (shareOneFile && isNameFromEnvironment) {
+        if (firstServer.traits().contains(ServerConf.Trait.NAMED_AFTER_ROUTE)) {
             notes.add("Servers: derived from the routes, because `server_name` comes from the environment.");
         }
         notes.add("Sites: " + siteGuess.reason());
@@ -378,8 +371,12 @@ public final class TopologyImporter {
         String operatorFile = findOperatorFile(conf);
         if (operatorFile != null) {
             topology.child("operator").put("include", operatorFile);
-            notes.add("Operator: " + operatorFile
-                    + " must contain `operator`, `system_account` and the resolver. Put it next to accounts.conf.");
+            notes.add(
+                    operatorFile.equals(conf.text("include"))
+                            ? "Incomplete: " + operatorFile
+                                    + " was not found. It stays included through `operator`, but its settings are missing here."
+                            : "Operator: " + operatorFile
+                                    + " must contain `operator`, `system_account` and the resolver. Put it next to accounts.conf.");
             return;
         }
         var confBySite = new LinkedHashMap<String, ConfBlock>();
@@ -420,7 +417,7 @@ public final class TopologyImporter {
         if (conf.containsKey("operator")) {
             return DEFAULT_OPERATOR_FILE; // reported by the server, so there is no location
         }
-        // Without any accounts, a single include that could not be read most likely holds the operator.
+        // Without any accounts, `operator.include` can keep a single include that could not be read.
         boolean hasAccounts = conf.containsKey("accounts") || conf.containsKey("authorization");
         String missingIncludes = conf.text("include");
         boolean isSingleOtherFile = missingIncludes != null

@@ -5,6 +5,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
+import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,11 +36,13 @@ public final class ImportText {
      * Renders the report.
      *
      * @param changes the differences between the imported configurations and those that the topology compiles to
+     * @param unverified the parts of the input that could not be compared
      * @param secrets the files and variables that the servers read besides their configurations
      * @param secretsDirectory where the files with secrets were written, or null if they were not
      */
     public static String render(
             List<ServerChange> changes,
+            List<UnverifiedPart> unverified,
             List<ServerConf> servers,
             TopologyImporter.Imported imported,
             SecretFiles secrets,
@@ -52,9 +55,14 @@ public final class ImportText {
                 "NOT REPORTED",
                 imported.unreported());
         report.addSecretFiles(secrets, secretsDirectory);
-        report.addVariables(secrets);
+        report.addVariables(secrets, secretsDirectory);
         String source = imported.unreported().isEmpty() ? "the imported files" : "the reported settings";
-        report.addDifferences(findDifferences(changes, servers), source, servers.size());
+        Collection<Difference> differences = findDifferences(changes, servers);
+        report.addDifferences(differences, source, servers.size());
+        report.addUnverified(unverified);
+        if (differences.isEmpty() && unverified.isEmpty()) {
+            report.text.add("\nThe compiled configurations are equivalent to " + source + ".\n");
+        }
         return screen.wrapLines(report.text.toString());
     }
 
@@ -80,7 +88,7 @@ public final class ImportText {
                                 + ". Copy them to each host before you deploy.\n");
     }
 
-    private void addVariables(SecretFiles secrets) {
+    private void addVariables(SecretFiles secrets, @Nullable String directory) {
         var existing = new TreeMap<>(secrets.existingVariables());
         existing.replaceAll((name, position) -> Messages.sanitizeSentence(position));
         addTable("Servers still need these environment variables:", "VARIABLE", "USED IN", existing);
@@ -94,6 +102,24 @@ public final class ImportText {
                 "VARIABLE",
                 "VALUE",
                 missing);
+        if (!secrets.missingValues().isEmpty()) {
+            text.add(
+                    directory == null
+                            ? "\nTo write these values to a file, run this command again with `--secrets DIR`.\n"
+                            : "\nThe values are in " + Messages.quote(directory + "/" + SecretFiles.VARIABLES_FILE)
+                                    + ". Their quotes are part of them.\n");
+        }
+    }
+
+    private void addUnverified(List<UnverifiedPart> unverified) {
+        if (unverified.isEmpty()) {
+            return;
+        }
+        text.add("\nThe topology may change what the servers do, because these parts could not be compared:\n\n");
+        for (UnverifiedPart part : unverified) {
+            text.addLine("%s: %s", Messages.sanitizeSentence(part.location()), part.problem());
+            text.addLine("    fix: %s", part.fix());
+        }
     }
 
     /** Adds a table below its introduction, unless it has no rows. */
@@ -108,7 +134,6 @@ public final class ImportText {
 
     private void addDifferences(Collection<Difference> differences, String source, int serverCount) {
         if (differences.isEmpty()) {
-            text.add("\nThe compiled configurations are equivalent to " + source + ".\n");
             return;
         }
         text.add("\nThe compiled configurations differ from " + source + ":\n\n");

@@ -1,33 +1,36 @@
 package io.stretchc.application.importer;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.importer.deployment.Deployments.Origin;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
-import io.stretchc.compiler.conf.UnreadableVariable;
-import io.stretchc.importer.DeploymentFile;
+import io.stretchc.compiler.conf.ConflictingSettings;
+import io.stretchc.compiler.conf.InputLimit;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
-import io.stretchc.platform.system.InputFile;
+import io.stretchc.importer.deployment.DeployedServer;
+import io.stretchc.importer.deployment.Deployments;
+import io.stretchc.importer.deployment.ReadContext;
+import io.stretchc.importer.deployment.ReleaseNaming;
+import io.stretchc.importer.deployment.ShellVariables;
 import io.stretchc.platform.text.Messages;
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,324 +38,266 @@ import org.jspecify.annotations.Nullable;
  * files (Kubernetes, Helm, Compose, systemd) count too, for their command lines and embedded configurations.
  */
 public final class ConfFiles {
-    private static final int MAX_FILE_BYTES = 16 * 1024 * 1024;
-    private static final int MAX_DIRECTORY_DEPTH = 8;
-    private static final int MAX_FILES = 20_000;
-
     /** Matches the compiled configurations of standby servers. */
     private static final Pattern STANDBY_FILE = Pattern.compile("/(arbiters|stand-ins|replacements)/[^/]+$");
 
-    private static final Pattern DEPLOYMENT_FILE_NAME = Pattern.compile(".*\\.(ya?ml|service)");
-
-    /** Matches top-level keys that deployment files have and topologies do not. */
-    private static final Pattern DEPLOYMENT_KEY =
-            Pattern.compile("(?m)^(apiVersion|kind|config|services):|^ExecStart=");
+    /** Matches a text that may configure or deploy a server, although it cannot be parsed. */
+    private static final Pattern SIGN_OF_SERVER =
+            Pattern.compile("(?i)jetstream|leafnodes|nats-server|nats(-route)?://|image:.*nats|routes\\W*\\[");
 
     private final Console console;
-    private final @Nullable String cluster;
-    /** The normalised paths of the files that other files include or refer to. */
-    private final Set<String> included = new HashSet<>();
-    /** The keys of {@link #read} that a server runs with, as opposed to fragments. */
-    private final Set<String> running = new HashSet<>();
+    private final LocalFiles files = new LocalFiles();
+    private final ReadContext context;
+    private final Deployments deployments;
+    private final Set<Path> visited = new HashSet<>();
+    private final List<Candidate> candidates = new ArrayList<>();
 
-    private final Map<String, ServerConf> read = new LinkedHashMap<>();
-    private final List<ConfReader> readers = new ArrayList<>();
+    /** The files in directories that could not be parsed. */
+    private final Map<String, ConfException> unparsable = new LinkedHashMap<>();
 
-    /** How a file was chosen. A file that was only found in a directory may have nothing to do with NATS. */
-    private enum Origin {
-        NAMED_BY_USER,
-        FOUND_IN_DIRECTORY
-    }
+    private long valueCount;
 
-    private ConfFiles(Console console, @Nullable String cluster) {
+    /**
+     * A configuration that was read.
+     *
+     * @param isCertain whether a server runs with it; otherwise it may be a fragment, or belong to another program
+     */
+    private record Candidate(ParsedServer server, boolean isCertain, boolean looksLikeServer) {}
+
+    private ConfFiles(Console console, ReleaseNaming naming) {
         this.console = console;
-        this.cluster = cluster;
+        this.context = new ReadContext(files, console.environment()::get);
+        this.deployments = new Deployments(context, naming);
     }
 
-    /** Returns whether an argument names server configurations rather than a topology. */
-    public static boolean namesConfigurations(String name) {
-        try {
-            return name.endsWith(".conf")
-                    || new File(name).isDirectory()
-                    || (DEPLOYMENT_FILE_NAME.matcher(name).matches()
-                            && new File(name).isFile()
-                            && DEPLOYMENT_KEY.matcher(readText(name)).find());
-        } catch (ConfException e) {
-            return false; // reading it as a topology reports the error
-        }
-    }
-
-    /**
-     * Reads all servers. Files in a directory that are not server configurations are skipped with a message.
-     *
-     * @param cluster the cluster to select if there are several; null to keep all
-     */
-    public static List<ServerConf> read(List<String> names, @Nullable String cluster, Console console)
+    /** Reads the servers to compare with a cluster, and prints a warning for each part that cannot be compared. */
+    public static List<ServerConf> read(List<String> names, ClusterModel cluster, Console console)
             throws ConfException {
-        return new ConfFiles(console, cluster).readServers(names);
+        String server = cluster.servers().get(0).name().text();
+        return read(names, new ReleaseNaming(null, cluster.name(), server), console);
     }
 
-    /**
-     * Selects the servers of a cluster, and prints a message about each of the others.
-     *
-     * @param cluster its name; null for the only one
-     */
-    static List<ServerConf> selectCluster(@Nullable String cluster, List<ServerConf> servers, Console console) {
-        List<String> clusters = TopologyImporter.clusterNames(servers);
-        String wanted = cluster == null && clusters.size() == 1 ? clusters.get(0) : cluster;
-        if (wanted == null || !clusters.contains(wanted)) {
-            return servers;
-        }
-        for (ServerConf server : servers) {
-            if (!wanted.equals(server.cluster())) {
-                String subject = server.isReported() ? server.name() : server.file();
-                String membership =
-                        server.cluster() == null ? "no cluster" : "cluster " + Messages.quote(server.cluster());
-                console.say("Skipped " + subject + ": the server belongs to " + membership + ".");
-            }
-        }
-        return servers.stream().filter(s -> wanted.equals(s.cluster())).toList();
+    /** Reads all servers, and prints a warning for each part that cannot be compared. */
+    static List<ServerConf> read(List<String> names, ReleaseNaming naming, Console console) throws ConfException {
+        ServerInput input = readInput(names, naming, console);
+        input.unverified().forEach(part -> console.say("Warning: " + part.describe()));
+        return input.servers();
     }
 
-    private List<ServerConf> readServers(List<String> names) throws ConfException {
-        ConfReader reader = createReader(Map.of(), Map.of());
+    /** Reads the servers of the named cluster, or all. Other files in a directory are skipped with a message. */
+    static ServerInput readInput(List<String> names, ReleaseNaming naming, Console console) throws ConfException {
+        var reader = new ConfFiles(console, naming);
+        List<ParsedServer> parsed = reader.readServers(names);
+        return reader.select(parsed, naming.cluster());
+    }
+
+    private List<ParsedServer> readServers(List<String> names) throws ConfException {
+        var namedDeployments = new LinkedHashMap<String, String>();
         for (String name : names) {
-            Path path = toPath(name);
-            if (Files.isDirectory(path)) {
-                readDirectory(path, reader);
-            } else {
-                readFile(name, reader, Origin.NAMED_BY_USER);
+            if (Files.isDirectory(LocalFiles.toPath(name))) {
+                readDirectory(LocalFiles.toPath(name));
+            } else if (isFirstVisit(name)) {
+                readNamedFile(name, namedDeployments);
             }
         }
-        reportUnusableIncludes();
-        List<ServerConf> servers = dropFragments(names);
+        for (Map.Entry<String, String> file : namedDeployments.entrySet()) {
+            if (!deployments.isRecognized(file.getKey())) {
+                readUnrecognized(file.getKey(), file.getValue());
+            }
+        }
+        readDeployedServers();
+        reportUnparsableFiles();
+        context.notes().forEach(console::say);
+        List<ParsedServer> servers = dropFragments();
         if (servers.isEmpty()) {
+            context.unverified().forEach(part -> console.say("Warning: " + part.describe()));
             throw new ConfException(
                     names.get(0), "no nats-server configuration found\n\nPass the configuration file itself.");
         }
-        // One configuration may stand for several servers, as in a StatefulSet.
-        List<ServerConf> chosen =
-                selectCluster(cluster, servers.size() == 1 ? servers.get(0).expandToServers() : servers, console);
-        if (TopologyImporter.clusterNames(chosen).size() < 2) {
-            rejectDuplicateNames(chosen);
-        }
-        return chosen;
-    }
-
-    private void readDirectory(Path directory, ConfReader reader) throws ConfException {
-        for (String file : listWithoutStandbys(directory)) {
-            try {
-                if (!read.containsKey(file)) {
-                    readFile(file, reader, Origin.FOUND_IN_DIRECTORY);
-                }
-            } catch (ConfException e) {
-                console.say("Skipped " + Messages.toOneLine(String.valueOf(e.getMessage())));
-            }
-        }
-    }
-
-    private void reportUnusableIncludes() {
-        readers.stream()
-                .flatMap(reader -> reader.missingIncludes().stream())
-                .distinct()
-                .forEach(file -> console.say("Warning: the included file " + Messages.quote(file)
-                        + " was not found, so its settings are ignored."));
-        readers.stream()
-                .flatMap(reader -> reader.unreadableVariables().stream())
-                .map(UnreadableVariable::describe)
-                .distinct()
-                .forEach(console::say);
-    }
-
-    /** Returns the configurations that servers run with, without included files and unused fragments. */
-    private List<ServerConf> dropFragments(List<String> names) {
-        read.keySet().removeIf(file -> !names.contains(file) && included.contains(normalize(file)));
-        // The only file counts even without an address, since nats-server has defaults.
-        boolean isOnlyFile = read.size() == 1;
-        var servers = new ArrayList<ServerConf>();
-        read.forEach((file, conf) -> {
-            if (isOnlyFile || running.contains(file)) {
-                servers.add(conf);
-            } else {
-                console.say("Skipped " + file + ": it is not a server configuration, and none includes it.");
-            }
-        });
         return servers;
     }
 
-    /** Rejects two configurations with the same server name, such as those of a test and a production cluster. */
-    private static void rejectDuplicateNames(List<ServerConf> servers) throws ConfException {
-        var fileByName = new HashMap<String, String>();
-        for (ServerConf server : servers) {
-            String otherFile = fileByName.putIfAbsent(server.name(), server.file());
-            if (otherFile != null) {
-                String problem = otherFile.equals(server.file())
-                        ? " is deployed twice with this configuration\n\nGive each server its own `server_name`."
-                        : " is also configured in " + Messages.quote(otherFile)
-                                + "\n\nPass only the files of the servers that are in use.";
-                throw new ConfException(server.file(), "server " + Messages.quote(server.name()) + problem);
-            }
-        }
+    private boolean isFirstVisit(String file) {
+        return visited.add(Path.of(file).toAbsolutePath().normalize());
     }
 
-    /** Reads a server configuration or a deployment file. */
-    private void readFile(String file, ConfReader reader, Origin origin) throws ConfException {
-        String text = readText(file);
-        if (origin == Origin.NAMED_BY_USER && text.isBlank()) {
+    private void readNamedFile(String file, Map<String, String> namedDeployments) throws ConfException {
+        String text = LocalFiles.readText(file);
+        if (text.isBlank()) {
             throw new ConfException(file, "the file is empty\n\nCopy it from the server's host again.");
         }
-        List<DeploymentFile.DeployedServer> deployed = DeploymentFile.findServers(file, text, cluster);
-        if (deployed != null) {
-            for (DeploymentFile.DeployedServer server : deployed) {
-                readDeployedServer(file, server, origin);
-            }
-        } else if (origin == Origin.NAMED_BY_USER
-                || !DEPLOYMENT_FILE_NAME.matcher(file).matches()) {
-            ConfBlock conf = parseConfiguration(file, text, reader);
-            String digest = ConfigDigest.of(conf, reader).orElse(null);
-            add(file, ServerConf.of(file, conf).withDigest(digest), conf, origin);
+        if (!Deployments.hasDeploymentName(file)) {
+            readConfiguration(file, text, Origin.NAMED_BY_USER);
+            return;
         }
-    }
-
-    private static ConfBlock parseConfiguration(String file, String text, ConfReader reader) throws ConfException {
         try {
-            return reader.read(file, text);
+            deployments.add(file, text, Origin.NAMED_BY_USER);
         } catch (ConfException e) {
-            if (DEPLOYMENT_FILE_NAME.matcher(file).matches()) {
-                throw new ConfException(
-                        file,
-                        "no nats-server configuration found\n\nSupported deployment files are Kubernetes ConfigMaps and pods, values of the official Helm chart, Compose files and systemd units.");
-            }
-            throw e;
-        }
-    }
-
-    private void readDeployedServer(String file, DeploymentFile.DeployedServer server, Origin origin)
-            throws ConfException {
-        String key = file + "/" + server.name();
-        String configFile = server.configPath() == null ? null : locateConfiguration(file, server);
-        ConfReader reader = createReader(server.embeddedFiles(), server.environment());
-        String location = Objects.requireNonNullElse(configFile, key);
-        String text =
-                configFile == null ? Objects.requireNonNullElse(server.embeddedConfig(), "") : readText(configFile);
-        ConfBlock conf = reader.read(location, text);
-        server.applyCommandLine(conf, file);
-        add(key, ServerConf.of(location, server.name(), conf).withVersion(server.version()), conf, origin);
-    }
-
-    private void add(String key, ServerConf server, ConfBlock conf, Origin origin) {
-        read.put(key, server);
-        if (origin == Origin.NAMED_BY_USER || ServerConf.isServerConfiguration(conf)) {
-            running.add(key);
-        }
-    }
-
-    /**
-     * Creates a reader that prefers the files and variables of a deployment to those of this machine.
-     *
-     * @param texts the content of embedded files, by file name
-     */
-    private ConfReader createReader(Map<String, String> texts, Map<String, String> environment) {
-        var reader = new ConfReader(
-                path -> {
-                    String text = texts.get(path.substring(path.lastIndexOf('/') + 1));
-                    return text == null ? readInclude(path) : text;
-                },
-                name -> environment.getOrDefault(name, console.environment().get(name)));
-        readers.add(reader);
-        return reader;
-    }
-
-    /** Finds the configuration that a deployment file refers to: at that path, or else beside the deployment file. */
-    private String locateConfiguration(String file, DeploymentFile.DeployedServer server) throws ConfException {
-        String path = Objects.requireNonNull(server.configPath());
-        String directory = file.substring(0, file.lastIndexOf('/') + 1);
-        for (String candidate : List.of(
-                path.startsWith("/") ? path : directory + path.replaceFirst("^(\\./)+", ""),
-                directory + path.substring(path.lastIndexOf('/') + 1))) {
-            if (Files.isRegularFile(toPath(candidate))) {
-                included.add(normalize(candidate));
-                return candidate;
+            if (e.exceedsLimit() || !file.endsWith(".json")) {
+                throw e;
             }
         }
-        throw new ConfException(
-                file,
-                "cannot find " + Messages.quote(path) + ", the configuration of server " + Messages.quote(server.name())
-                        + "\n\nCopy it next to this file, and run this command again.");
+        namedDeployments.put(file, text);
     }
 
-    private @Nullable String readInclude(String file) throws ConfException {
-        included.add(normalize(file));
-        return Files.exists(toPath(file)) ? readText(file) : null;
+    /** nats-server can read JSON, and does not care about the name of its file. */
+    private void readUnrecognized(String file, String text) throws ConfException {
+        if (!file.endsWith(".json") && !parsesAsServerConfiguration(file, text)) {
+            throw new ConfException(
+                    file,
+                    "no nats-server configuration found\n\nSupported deployment files are Kubernetes ConfigMaps and pods, values of the official Helm chart, Compose files and systemd units.");
+        }
+        readConfiguration(file, text, Origin.NAMED_BY_USER);
     }
 
-    private static String readText(String file) throws ConfException {
+    private static boolean parsesAsServerConfiguration(String file, String text) {
         try {
-            byte[] bytes = InputFile.read(toPath(file), MAX_FILE_BYTES);
-            String encoding = detectUnsupportedEncoding(bytes);
-            if (encoding != null) {
-                throw new ConfException(
-                        file,
-                        "nats-server cannot read files encoded as " + encoding
-                                + "\n\nSave the file as UTF-8 without a byte-order mark (BOM), and run this command again.");
-            }
-            return new String(bytes, StandardCharsets.UTF_8);
-        } catch (InputFile.UnreadableException e) {
-            throw new ConfException(file, "cannot read the file: " + e.reason());
+            return ServerConf.isServerConfiguration(ConfReader.standalone().read(file, text));
+        } catch (ConfException e) {
+            return false;
         }
     }
 
-    /** Detects the encodings that Windows editors write and nats-server cannot read (2.9 to 2.15); null for others. */
-    private static @Nullable String detectUnsupportedEncoding(byte[] bytes) {
-        if (bytes.length < 2) {
-            return null;
-        }
-        int firstTwoBytes = (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-        boolean hasUtf16Mark = firstTwoBytes == 0xfeff || firstTwoBytes == 0xfffe;
-        boolean isUtf16Ascii = (bytes[0] == 0) != (bytes[1] == 0);
-        if (hasUtf16Mark || isUtf16Ascii) {
-            return "UTF-16";
-        }
-        return firstTwoBytes == 0xefbb ? "UTF-8 with a byte-order mark (BOM)" : null;
-    }
-
-    private static Path toPath(String file) throws ConfException {
-        try {
-            return InputFile.path(file);
-        } catch (InputFile.UnreadableException e) {
-            throw new ConfException(file, "cannot read the file: " + e.reason());
-        }
-    }
-
-    private static String normalize(String file) {
-        return Path.of(file).toAbsolutePath().normalize().toString();
-    }
-
-    private List<String> listWithoutStandbys(Path directory) throws ConfException {
-        var files = new ArrayList<String>();
-        for (String file : listCandidates(directory)) {
+    private void readDirectory(Path directory) throws ConfException {
+        for (String file : LocalFiles.findCandidates(directory)) {
             Matcher standby = STANDBY_FILE.matcher(file);
             if (standby.find()) {
                 console.say("Skipped " + file + ": it configures a standby server. Declare standby servers under `"
                         + standby.group(1).replace('-', '_') + "`.");
-            } else {
-                files.add(file);
+            } else if (isFirstVisit(file)) {
+                readFoundFile(file);
             }
         }
-        return files;
     }
 
-    private static List<String> listCandidates(Path directory) throws ConfException {
-        try (Stream<Path> files = Files.walk(directory, MAX_DIRECTORY_DEPTH)) {
-            return files.filter(Files::isRegularFile)
-                    .map(Path::toString)
-                    .filter(f -> f.matches(".*\\.(conf|cfg|config)")
-                            || DEPLOYMENT_FILE_NAME.matcher(f).matches())
-                    .limit(MAX_FILES)
-                    .sorted()
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
-            throw new ConfException(directory.toString(), "cannot read the directory\n\nCheck its permissions.");
+    private void readFoundFile(String file) throws ConfException {
+        String text = null;
+        try {
+            text = LocalFiles.readText(file);
+            if (Deployments.hasDeploymentName(file)) {
+                deployments.add(file, text, Origin.FOUND_IN_DIRECTORY);
+            } else {
+                readConfiguration(file, text, Origin.FOUND_IN_DIRECTORY);
+            }
+        } catch (ConfException e) {
+            skipUnparsable(file, text, e);
+        }
+    }
+
+    /**
+     * Skips a file that the user did not name.
+     *
+     * @param text null if it could not be read
+     */
+    private void skipUnparsable(String file, @Nullable String text, ConfException error) throws ConfException {
+        if (error.exceedsLimit()) {
+            throw error;
+        }
+        if (text == null || SIGN_OF_SERVER.matcher(text).find()) {
+            unparsable.put(file, error);
+        } else {
+            context.addNote("Skipped " + Messages.toOneLine(error.getMessage()));
+        }
+    }
+
+    /** A file that another one refers to, such as a systemd drop-in, need not be a configuration. */
+    private void reportUnparsableFiles() {
+        unparsable.forEach((file, error) -> {
+            if (!files.isReferenced(file)) {
+                context.addSkipped(error);
+            }
+        });
+    }
+
+    private void readConfiguration(String file, String text, Origin origin) throws ConfException {
+        var reader = new ConfReader(files::read, context::useShellVariable);
+        ConfBlock conf = reader.read(file, text);
+        countValues(reader, file);
+        ServerConf server =
+                ServerConf.of(file, conf).withDigest(ConfigDigest.of(conf, reader).orElse(null));
+        // What a missing include would add is unknown.
+        boolean looksLikeServer = ServerConf.isServerConfiguration(conf) || conf.containsKey("include");
+        candidates.add(new Candidate(
+                ParsedServer.of(server, reader, ConflictingSettings.find(conf)),
+                origin == Origin.NAMED_BY_USER,
+                looksLikeServer));
+    }
+
+    private void readDeployedServers() throws ConfException {
+        for (DeployedServer server : deployments.findServers()) {
+            candidates.add(new Candidate(parse(server), /* isCertain= */ true, /* looksLikeServer= */ true));
+        }
+        for (DeployedServer server : deployments.findConfigurationsWithoutPods()) {
+            try {
+                ParsedServer parsed = parse(server);
+                boolean hasOnlyDefaults = parsed.conf().settings().keySet().equals(Set.of("listen"));
+                candidates.add(new Candidate(parsed, /* isCertain= */ false, !hasOnlyDefaults));
+            } catch (ConfException e) {
+                skipUnparsable(server.configurationOrigin(), server.configurationText(), e);
+            }
+        }
+    }
+
+    private ParsedServer parse(DeployedServer server) throws ConfException {
+        ConfReader reader = server.createReader(context);
+        ConfBlock conf = reader.read(server.configurationOrigin(), server.configurationText());
+        countValues(reader, server.configurationOrigin());
+        List<ConflictingSettings.Conflict> conflicts = ConflictingSettings.find(conf);
+        server.applyCommandLine(conf);
+        return ParsedServer.of(ServerConf.of(server, conf), reader, conflicts);
+    }
+
+    private void countValues(ConfReader reader, String file) throws ConfException {
+        valueCount += reader.valueCount();
+        InputLimit.VALUES_OF_ALL_SERVERS.check(valueCount, file);
+    }
+
+    /** Returns the configurations that servers run with, without included files and unused fragments. */
+    private List<ParsedServer> dropFragments() {
+        candidates.removeIf(c -> !c.isCertain() && files.isReferenced(c.server().conf().file()));
+        var servers = new ArrayList<ParsedServer>();
+        for (Candidate candidate : candidates) {
+            // The only file counts even without an address, since nats-server has defaults.
+            if (candidates.size() == 1 || candidate.isCertain() || candidate.looksLikeServer()) {
+                servers.add(candidate.server());
+            } else {
+                console.say("Skipped " + candidate.server().conf().file()
+                        + ": it is not a server configuration, and none includes it.");
+            }
+        }
+        return servers;
+    }
+
+    private ServerInput select(List<ParsedServer> parsed, @Nullable String cluster) throws ConfException {
+        List<ServerConf> all = parsed.stream().map(ParsedServer::conf).toList();
+        // One configuration may stand for several servers, as in a StatefulSet.
+        List<ServerConf> chosen =
+                ClusterFilter.ofCluster(cluster, all.size() == 1 ? all.get(0).expandToServers() : all, console);
+        if (TopologyImporter.clusterNames(chosen).size() < 2) {
+            ClusterFilter.rejectDuplicateNames(chosen);
+        }
+        reportShellVariables();
+        Set<String> chosenFiles = chosen.stream().map(ServerConf::file).collect(Collectors.toSet());
+        var unverified = new LinkedHashSet<>(context.unverified());
+        var unset = new TreeMap<String, Location>();
+        for (ParsedServer server : parsed) {
+            // The part that is unknown may be the name of the cluster.
+            if (chosenFiles.contains(server.conf().file()) || server.conf().cluster() == null) {
+                unverified.addAll(server.unverified());
+                server.unsetVariables().forEach(unset::putIfAbsent);
+            }
+        }
+        return new ServerInput(chosen, List.copyOf(unverified), unset, context.usedShellVariables());
+    }
+
+    private void reportShellVariables() {
+        for (String name : context.usedShellVariables()) {
+            if (ShellVariables.isSetByShell(name)) {
+                context.addUnverified(
+                        "$" + name,
+                        "the value was taken from this shell, and is probably another on the servers",
+                        "Write the value into a copy of the file, and run this command again.");
+            }
         }
     }
 }

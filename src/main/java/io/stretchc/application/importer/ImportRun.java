@@ -10,7 +10,7 @@ import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.application.session.SourceText;
 import io.stretchc.application.session.TopologyLoader;
-import io.stretchc.change.diff.ConfComparison;
+import io.stretchc.change.diff.ImportComparison;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.QueryFault;
@@ -26,6 +26,8 @@ import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.StreamConf;
 import io.stretchc.importer.TopologyImporter;
+import io.stretchc.importer.deployment.ReleaseNaming;
+import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
@@ -49,7 +51,7 @@ public record ImportRun(Console console) {
     /**
      * Writes the topology.
      *
-     * @param cluster the cluster to select if the files describe several; null for the only one
+     * @param naming the cluster to select if the files describe several, and the name of a Helm release
      * @param version the running version; null for that of the snapshot, or else the newest of 2.12
      * @param snapshotFile a file that {@code observe} wrote; null to observe the live cluster, or to use only the files
      * @param connection the options for the live cluster. Without a snapshot, the cluster is observed if there are no
@@ -59,13 +61,14 @@ public record ImportRun(Console console) {
      */
     public ExitCode run(
             List<String> files,
-            @Nullable String cluster,
+            ReleaseNaming naming,
             @Nullable ServerVersion version,
             @Nullable String snapshotFile,
             Connection connection,
             String output,
             @Nullable String secrets)
             throws QueryFault, CredentialsException {
+        String cluster = naming.cluster();
         ClusterSnapshot observed = null;
         if (snapshotFile != null) {
             observed = SnapshotFile.read(snapshotFile, console);
@@ -78,9 +81,11 @@ public record ImportRun(Console console) {
                             + ": it reported no settings, and is probably down."));
         }
         try {
-            List<ServerConf> servers = files.isEmpty() && observed != null
-                    ? ConfFiles.selectCluster(cluster, ReportedServers.readForImport(observed), console)
-                    : ConfFiles.read(files, cluster, console);
+            ServerInput input = files.isEmpty() && observed != null
+                    ? ServerInput.ofReported(
+                            ClusterFilter.ofCluster(cluster, ReportedServers.readForImport(observed), console))
+                    : ConfFiles.readInput(files, naming, console);
+            List<ServerConf> servers = input.servers();
             List<String> clusters = TopologyImporter.clusterNames(servers);
             if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
                 return console.fail(
@@ -102,7 +107,7 @@ public record ImportRun(Console console) {
             ServerVersion runningVersion =
                     version != null ? version : detectVersion(observed, servers).orElse(null);
             List<StreamConf> streams = observed == null ? List.of() : importStreams(observed);
-            return write(servers, TopologyImporter.importCluster(servers, runningVersion, streams), output, secrets);
+            return write(input, TopologyImporter.importCluster(servers, runningVersion, streams), output, secrets);
         } catch (ConfException e) {
             return console.fail(ExitCode.INVALID, e.getMessage());
         }
@@ -141,7 +146,13 @@ public record ImportRun(Console console) {
     }
 
     private ExitCode write(
-            List<ServerConf> servers, TopologyImporter.Imported imported, String output, @Nullable String secrets) {
+            ServerInput input, TopologyImporter.Imported imported, String output, @Nullable String secrets)
+            throws ConfException {
+        List<ServerConf> servers = input.servers();
+        if (!input.shellVariables().isEmpty()) {
+            console.say("Took these variables from this shell, so they must be the same on the servers: "
+                    + Messages.quoteAll(input.shellVariables()) + ".");
+        }
         if (output.equals("-")) {
             console.print(imported.text());
         } else {
@@ -160,31 +171,37 @@ public record ImportRun(Console console) {
             console.err()
                     .print(DiagnosticReporter.render(
                             List.of(loaded), DiagnosticReporter.Format.text, console.messageScreen()));
+            input.unverifiedExcept(imported.secrets().keySet())
+                    .forEach(part -> console.say("Warning: " + part.describe()));
+            writeSecrets(SecretFiles.withoutCompiling(imported), secrets);
             console.say("Fix these errors in the topology before you compile it.");
             return ExitCode.DIFFERENT;
         }
         var compiler = new ConfigCompiler(Resources.templates());
         SecretFiles secretFiles = SecretFiles.of(imported, servers, topology.backbone(), compiler);
-        if (secrets != null) {
-            try {
-                writeSecrets(secretFiles, Path.of(secrets));
-            } catch (IOException | InvalidPathException e) {
-                throw CommandExitException.cannotWrite(secrets, e);
-            }
-        }
-        var comparison = new ConfComparison(compiler, Resources.reloads(), variable -> null);
-        List<ServerChange> changes = comparison.servers(servers, topology);
+        writeSecrets(secretFiles, secrets);
+        List<ServerChange> changes =
+                new ImportComparison(compiler, Resources.reloads(), secretFiles).servers(servers, topology);
+        List<UnverifiedPart> unverified = input.unverifiedExcept(secretFiles.variables());
         console.err()
-                .print(ImportText.render(changes, servers, imported, secretFiles, secrets, console.messageScreen()));
-        boolean isReproduced = changes.stream().allMatch(c -> c.settings().isEmpty());
+                .print(ImportText.render(
+                        changes, unverified, servers, imported, secretFiles, secrets, console.messageScreen()));
+        boolean isReproduced = changes.stream().allMatch(c -> c.settings().isEmpty()) && unverified.isEmpty();
         return isReproduced && imported.unreported().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
-    private static void writeSecrets(SecretFiles secrets, Path directory) throws IOException {
-        Files.createDirectory(directory, OwnerOnly.directory());
-        for (Map.Entry<String, String> file : secrets.contentByFile().entrySet()) {
-            Path path = directory.resolve(file.getKey().replaceFirst(".*/", ""));
-            Files.writeString(Files.createFile(path, OwnerOnly.file()), file.getValue());
+    /** Writes the secrets to a new directory, if one is given. */
+    private static void writeSecrets(SecretFiles secrets, @Nullable String directory) {
+        if (directory == null) {
+            return;
+        }
+        try {
+            Path path = Files.createDirectory(Path.of(directory), OwnerOnly.directory());
+            for (Map.Entry<String, String> file : secrets.filesToWrite().entrySet()) {
+                Files.writeString(Files.createFile(path.resolve(file.getKey()), OwnerOnly.file()), file.getValue());
+            }
+        } catch (IOException | InvalidPathException e) {
+            throw CommandExitException.cannotWrite(directory, e);
         }
     }
 }

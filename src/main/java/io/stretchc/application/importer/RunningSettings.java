@@ -19,6 +19,7 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.importer.ServerConf;
+import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class RunningSettings {
         try {
             List<ServerConf> running = files.isEmpty()
                     ? ReportedServers.readAll(snapshot)
-                    : ConfFiles.read(files, topology.topology().backbone().name(), console);
+                    : ConfFiles.read(files, topology.topology().backbone(), console);
             var membership = new MembershipView(
                     topology.topology().backbone(), snapshot); // distinguishes a server from its stand-in
             Set<ServerModel> reachable = membership.responding().stream()
@@ -123,7 +124,7 @@ public final class RunningSettings {
             for (ServerConf reported : running) {
                 if (reported.name().equals(server.name().text())) {
                     ServerConf file = ConfFiles.read(
-                                    List.of(server.configuration().toString()), null, console)
+                                    List.of(server.configuration().toString()), ReleaseNaming.UNKNOWN, console)
                             .get(0);
                     List<String> names = ConfComparison.namesOfReportedDifferences(reported, file.settings());
                     differences.merge(server.name(), names, (one, other) -> one.size() <= other.size() ? one : other);

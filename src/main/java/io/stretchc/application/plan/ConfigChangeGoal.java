@@ -1,5 +1,6 @@
 package io.stretchc.application.plan;
 
+import io.stretchc.application.importer.ConfFileKind;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.importer.ReportedServers;
 import io.stretchc.application.session.CommandExitException;
@@ -101,7 +102,7 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
         if (from == null) {
             return new PreviousConfiguration.Unknown();
         }
-        if (ConfFiles.namesConfigurations(from)) {
+        if (ConfFileKind.namesConfigurations(from)) {
             return readConfigurationFiles(from, snapshot, target);
         }
         ServerVersion version = target.backbone().version();
@@ -113,7 +114,7 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
             String name, ClusterSnapshot snapshot, ResolvedTopology target) {
         try {
             List<ServerConf> files =
-                    ConfFiles.read(List.of(name), target.backbone().name(), console);
+                    ConfFiles.read(List.of(name), target.backbone(), console);
             ReportedServers.describeDifferences(files, snapshot).forEach(console::say);
             return new PreviousConfiguration.ConfigurationFiles(name, files);
         } catch (ConfException e) {

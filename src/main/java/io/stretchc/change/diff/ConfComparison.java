@@ -46,7 +46,7 @@ public final class ConfComparison {
     private final NavigableSet<String> newFiles = new TreeSet<>();
 
     /** How many of the compiled routes a configuration must list to count as equal. */
-    private enum RouteMatch {
+    enum RouteMatch {
         SUBSET,
         COMPLETE
     }
@@ -261,7 +261,7 @@ public final class ConfComparison {
      * equivalent, because servers learn the other routes from each other unless {@code no_advertise} is set. A server
      * ignores the route to itself (2.9 to 2.15).
      */
-    private static ConfBlock withEquivalentRoutes(
+    static ConfBlock withEquivalentRoutes(
             ConfBlock running, ServerModel server, ConfBlock compiled, RouteMatch routes) {
         ConfBlock cluster = running.block("cluster");
         boolean allowsSubset = routes == RouteMatch.SUBSET && !Boolean.TRUE.equals(cluster.get("no_advertise"));
@@ -288,7 +288,7 @@ public final class ConfComparison {
     }
 
     /** Replaces the settings that come from a file that the compiled configuration includes by that include. */
-    private static ConfBlock withIncludeCollapsed(ConfBlock running, ConfBlock compiled) {
+    static ConfBlock withIncludeCollapsed(ConfBlock running, ConfBlock compiled) {
         String files = compiled.text("include");
         if (files == null) {
             return running;

@@ -10,12 +10,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -53,7 +51,8 @@ public final class ConfReader {
     private final UnaryOperator<@Nullable String> environment;
     private final Map<String, ConfBlock> parsedIncludes = new HashMap<>();
 
-    private final Set<String> missingIncludes = new HashSet<>();
+    private final Map<String, Location> missingIncludes = new TreeMap<>();
+    private final Map<String, Location> unresolvedVariables = new TreeMap<>();
     private final Map<String, UnreadableVariable> unreadableVariables = new TreeMap<>();
     private boolean isExact = true;
 
@@ -62,12 +61,27 @@ public final class ConfReader {
 
     private final Deque<String> variableStack = new ArrayDeque<>();
 
+    private final ExpandedSize.Meter meter = new ExpandedSize.Meter();
+
+    /** The size of the configuration that is being parsed. */
+    private ExpandedSize size = ExpandedSize.NONE;
+
+    /** How many blocks and lists are open, in all files and variables that are being parsed. */
+    private int depth;
+
+    private int includedFiles;
+
     /** Supplies the content of included files. */
     @FunctionalInterface
     public interface IncludeSource {
         /** Returns the text of a file, by its path from the server's working directory; null if it is not available. */
         @Nullable
         String text(String path) throws ConfException;
+
+        /** Returns the path of a file that another includes. nats-server takes even an absolute name as relative. */
+        default String locate(String includingFile, String name) throws ConfException {
+            return includingFile.substring(0, includingFile.lastIndexOf('/') + 1) + name.replaceFirst("^(\\./)+", "");
+        }
     }
 
     /**
@@ -98,6 +112,9 @@ public final class ConfReader {
     public ConfBlock read(String file, String text) throws ConfException {
         fileStack.clear();
         fileStack.push(file);
+        size = ExpandedSize.NONE;
+        depth = 0;
+        includedFiles = 0;
         return new Parser(file, text).parse();
     }
 
@@ -109,9 +126,19 @@ public final class ConfReader {
         return isExact;
     }
 
-    /** Returns the paths of the included files that were not available. */
-    public Set<String> missingIncludes() {
+    /** Returns the number of values in the last configuration, with its variables and includes expanded. */
+    public long valueCount() {
+        return size.values();
+    }
+
+    /** Returns the paths of the included files that were not available, each with the first line that includes it. */
+    public Map<String, Location> missingIncludes() {
         return missingIncludes;
+    }
+
+    /** Returns the environment variables that have no usable value here, each with its first use. */
+    public Map<String, Location> unresolvedVariables() {
+        return unresolvedVariables;
     }
 
     /** Returns the environment variables whose values nats-server could not parse. They stay unresolved. */
@@ -143,6 +170,7 @@ public final class ConfReader {
 
         ConfBlock parse() throws ConfException {
             var top = new ConfBlock();
+            count(new ExpandedSize(0, text.length(), 0), 0);
             skipWhitespaceAndComments();
             if (peek() == '{') {
                 position++;
@@ -164,7 +192,45 @@ public final class ConfReader {
 
         private void enter(ConfBlock block) throws ConfException {
             openBlocks.push(block);
-            if (openBlocks.size() > MAX_DEPTH) {
+            checkDepth(++depth);
+        }
+
+        private void leave() {
+            openBlocks.pop();
+            depth--;
+        }
+
+        /** Counts a value each time that a variable or an include repeats it. */
+        private void countRepeated(Object value, int start) throws ConfException {
+            ExpandedSize repeated = meter.measure(value);
+            checkDepth(depth + repeated.depth());
+            count(repeated, start);
+        }
+
+        private void count(ExpandedSize added, int start) throws ConfException {
+            size = size.plus(added);
+            if (size.values() > InputLimit.VALUES.maximum()) {
+                throw exceeded(InputLimit.VALUES, start);
+            }
+            if (size.characters() > InputLimit.CHARACTERS.maximum()) {
+                throw exceeded(InputLimit.CHARACTERS, start);
+            }
+        }
+
+        private void checkReferenceDepth(int start) throws ConfException {
+            if (fileStack.size() + variableStack.size() > InputLimit.REFERENCE_DEPTH.maximum()) {
+                throw exceeded(InputLimit.REFERENCE_DEPTH, start);
+            }
+        }
+
+        /** The value of a variable has no lines, so the error then names the file that uses it. */
+        private ConfException exceeded(InputLimit limit, int start) {
+            return new ConfException(
+                    variableStack.isEmpty() ? locationAt(start).toString() : fileStack.element(), limit);
+        }
+
+        private void checkDepth(int levels) throws ConfException {
+            if (levels > MAX_DEPTH) {
                 throw syntaxError(
                         position,
                         SyntaxProblem.NESTED_TOO_DEEP,
@@ -190,7 +256,7 @@ public final class ConfReader {
                 throw syntaxError(start, SyntaxProblem.UNCLOSED_BLOCK, "this block has no closing `}`.");
             }
             skipIfNext('}');
-            openBlocks.pop();
+            leave();
         }
 
         private void readEntry(ConfBlock block) throws ConfException {
@@ -266,19 +332,26 @@ public final class ConfReader {
             if (name.isEmpty()) {
                 throw syntaxError(start, SyntaxProblem.INCLUDE_WITHOUT_FILE, "`include` has no file name.");
             }
-            int slash = file.lastIndexOf('/');
-            String path = (slash < 0 ? "" : file.substring(0, slash + 1)) + name.replaceFirst("^(\\./)+", "");
-            if (!parsedIncludes.containsKey(path)) {
-                if (fileStack.contains(path) || fileStack.size() > MAX_DEPTH) {
+            String path = includes.locate(file, name);
+            if (parsedIncludes.containsKey(path)) {
+                countRepeated(parsedIncludes.get(path), start);
+            } else {
+                if (fileStack.contains(path)) {
                     throw syntaxError(start, SyntaxProblem.INCLUDE_CYCLE, "the file `%s` includes itself.", name);
                 }
+                checkReferenceDepth(start);
                 String content = includes.text(path);
                 if (content == null) {
                     isExact = false;
-                    missingIncludes.add(path);
+                    missingIncludes.putIfAbsent(path, locationAt(start));
                     Object before = block.get("include");
-                    block.put("include", before == null ? name : before + ", " + name, locationAt(start));
+                    String names = before == null ? name : before + ", " + name;
+                    count(new ExpandedSize(1, names.length(), 0), start);
+                    block.put("include", names, locationAt(start));
                     return;
+                }
+                if (++includedFiles > InputLimit.FILES.maximum()) {
+                    throw exceeded(InputLimit.FILES, start);
                 }
                 fileStack.push(path);
                 parsedIncludes.put(path, new Parser(path, content).parse());
@@ -295,6 +368,7 @@ public final class ConfReader {
 
         private Object readValue() throws ConfException {
             int start = position;
+            count(new ExpandedSize(1, 0, 0), start);
             Object value = readValueByFirstCharacter(start);
             if (value instanceof String read && read.indexOf('\uFFFD') >= 0) {
                 throw syntaxError(
@@ -358,7 +432,7 @@ public final class ConfReader {
                 skipWhitespaceAndComments();
             }
             position++;
-            openBlocks.pop();
+            leave();
             return list;
         }
 
@@ -402,6 +476,7 @@ public final class ConfReader {
                 Object value = block.get(name);
                 if (value != null) {
                     block.markReferenced(name);
+                    countRepeated(value, start);
                     return value;
                 }
             }
@@ -410,18 +485,25 @@ public final class ConfReader {
                 throw syntaxError(start, SyntaxProblem.VARIABLE_CYCLE, "the variable `%s` refers to itself.", name);
             }
             if (value != null && !value.isBlank()) {
+                checkReferenceDepth(start);
                 variableStack.push(name);
+                int outerDepth = depth;
                 try {
                     Object read =
                             new Parser("$" + name, "value=" + value).parse().get("value");
                     return read == null ? "" : read;
                 } catch (ConfException e) {
+                    if (e.exceedsLimit()) {
+                        throw e;
+                    }
+                    depth = outerDepth;
                     unreadableVariables.putIfAbsent(name, new UnreadableVariable(name, locationAt(start)));
                 } finally {
                     variableStack.pop();
                 }
             }
             isExact = false;
+            unresolvedVariables.putIfAbsent(name, locationAt(start));
             return new UnresolvedVariable(name);
         }
 

@@ -7,9 +7,20 @@ import io.stretchc.platform.text.Messages;
 public record UnreadableVariable(String name, Location firstUse) {
     /** Returns the problem and its remedy. */
     public String describe() {
+        return Messages.sanitize(firstUse.toString()) + ": " + problem() + ". " + fix();
+    }
+
+    /** Returns the problem as a clause. */
+    public String problem() {
         return Messages.format("""
-                %s: nats-server cannot parse the environment variable `%s`: spaces, commas, brackets and `$` in an
-                unquoted value are read as configuration syntax. Include quotes in the value, as in %s='"..."', and
-                escape each `"` and `\\` inside it with a backslash.""", firstUse, name, Messages.sanitize(name));
+                nats-server cannot parse the environment variable `%s`: spaces, commas, brackets and `$` in an
+                unquoted value are read as configuration syntax""", name);
+    }
+
+    /** Returns the remedy as a sentence. */
+    public String fix() {
+        return Messages.format("""
+                Include quotes in the value, as in %s='"..."', and escape each `"` and `\\` inside it with a
+                backslash.""", Messages.sanitize(name));
     }
 }

@@ -6,18 +6,17 @@ import io.stretchc.Topologies;
 import io.stretchc.application.session.Resources;
 import io.stretchc.change.diff.ConfComparison;
 import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.importer.HelmChart;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
-import io.stretchc.language.schema.JsonView;
-import io.stretchc.language.syntax.YamlReader;
+import io.stretchc.importer.deployment.DeployedServer;
+import io.stretchc.importer.deployment.Deployments;
+import io.stretchc.importer.deployment.InputFiles;
+import io.stretchc.importer.deployment.ReadContext;
+import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,14 +150,14 @@ class HelmValuesTest {
     }
 
     private static List<ServerConf> pods(String values, String release) throws ConfException {
-        var read = Objects.requireNonNull(YamlReader.read("values.yaml", values).value());
-        var chart = new HelmChart(JsonView.of(read.root()), release);
+        var context = new ReadContext(InputFiles.NONE, variable -> null);
+        var deployments = new Deployments(context, new ReleaseNaming(release, null, null));
+        deployments.add("values.yaml", values, Deployments.Origin.NAMED_BY_USER);
         var pods = new ArrayList<ServerConf>();
-        for (String pod : chart.pods()) {
-            Map<String, String> environment = chart.environment(pod);
-            ConfReader reader = new ConfReader(included -> null, environment::get);
-            pods.add(ServerConf.of(pod + ".conf", reader.read("nats.conf", chart.configuration())));
+        for (DeployedServer pod : deployments.findServers()) {
+            pods.add(ServerConf.of(pod, pod.createReader(context).read("nats.conf", pod.configurationText())));
         }
+        assertThat(context.unverified()).isEmpty();
         return pods;
     }
 }

@@ -1,0 +1,116 @@
+package io.stretchc.application.importer;
+
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.InputLimit;
+import io.stretchc.importer.deployment.InputFiles;
+import io.stretchc.platform.system.InputFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads server configurations and deployment files from this machine, and remembers which ones others refer to. */
+final class LocalFiles implements InputFiles {
+    private static final int MAX_FILE_BYTES = 16 * 1024 * 1024;
+    private static final int MAX_DIRECTORY_DEPTH = 8;
+    private static final Pattern CANDIDATE_NAME = Pattern.compile(".*\\.(conf|cfg|config|ya?ml|service)");
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    /** The texts of the files that other files refer to, by their absolute paths. */
+    private final Map<Path, String> referenced = new HashMap<>();
+
+    @Override
+    public @Nullable String read(String path) throws ConfException {
+        Path file = toPath(path);
+        if (!Files.isRegularFile(file)) {
+            return null;
+        }
+        String text = referenced.get(absolute(file));
+        if (text == null) {
+            text = readText(path);
+            referenced.put(absolute(file), text);
+        }
+        return text;
+    }
+
+    @Override
+    public List<String> list(String directory) throws ConfException {
+        Path path = toPath(directory);
+        return Files.isDirectory(path) ? listCandidates(path, 1) : List.of();
+    }
+
+    /** Returns whether another file includes this one, or refers to it. */
+    boolean isReferenced(String file) {
+        return referenced.containsKey(absolute(Path.of(file)));
+    }
+
+    /** Returns the files below a directory that may be configurations or deployment files, in sorted order. */
+    static List<String> findCandidates(Path directory) throws ConfException {
+        return listCandidates(directory, MAX_DIRECTORY_DEPTH);
+    }
+
+    private static List<String> listCandidates(Path directory, int depth) throws ConfException {
+        try (Stream<Path> files = Files.walk(directory, depth)) {
+            List<String> candidates = files.filter(Files::isRegularFile)
+                    .map(Path::toString)
+                    .filter(CANDIDATE_NAME.asMatchPredicate())
+                    .limit(InputLimit.FILES.maximum() + 1L)
+                    .sorted()
+                    .toList();
+            InputLimit.FILES.check(candidates.size(), directory.toString());
+            return candidates;
+        } catch (IOException | UncheckedIOException e) {
+            throw new ConfException(directory.toString(), "cannot read the directory\n\nCheck its permissions.");
+        }
+    }
+
+    /** Reads a file. YAML and {@code .env} may have a byte-order mark, as their tools accept one. */
+    static String readText(String file) throws ConfException {
+        byte[] bytes;
+        try {
+            bytes = InputFile.read(toPath(file), MAX_FILE_BYTES);
+        } catch (InputFile.UnreadableException e) {
+            throw new ConfException(file, "cannot read the file: " + e.reason());
+        }
+        int firstTwoBytes = bytes.length < 2 ? -1 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
+        boolean hasUtf16Mark = firstTwoBytes == 0xfeff || firstTwoBytes == 0xfffe;
+        String text = new String(bytes, hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        if (file.matches("(?i).*\\.(ya?ml|env)")) {
+            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        }
+        // Windows editors write these encodings, and nats-server cannot read them (2.9 to 2.15).
+        if (hasUtf16Mark || (bytes.length >= 2 && (bytes[0] == 0) != (bytes[1] == 0))) {
+            throw unsupportedEncoding(file, "UTF-16");
+        }
+        if (text.startsWith(BYTE_ORDER_MARK)) {
+            throw unsupportedEncoding(file, "UTF-8 with a byte-order mark (BOM)");
+        }
+        return text;
+    }
+
+    private static ConfException unsupportedEncoding(String file, String encoding) {
+        return new ConfException(
+                file,
+                "nats-server cannot read files encoded as " + encoding
+                        + "\n\nSave the file as UTF-8 without a byte-order mark (BOM), and run this command again.");
+    }
+
+    static Path toPath(String file) throws ConfException {
+        try {
+            return InputFile.path(file);
+        } catch (InputFile.UnreadableException e) {
+            throw new ConfException(file, "cannot read the file: " + e.reason());
+        }
+    }
+
+    private static Path absolute(Path file) {
+        return file.toAbsolutePath().normalize();
+    }
+}

@@ -1,0 +1,36 @@
+package io.stretchc.application.importer;
+
+import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.importer.ServerConf;
+import io.stretchc.importer.deployment.UnverifiedPart;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The servers that were read, with what is unknown about them.
+ *
+ * @param unsetVariables the environment variables without a value, each with its first use
+ * @param shellVariables the variables whose values were taken from the environment of this process
+ */
+record ServerInput(List<ServerConf> servers, List<UnverifiedPart> unverified, Map<String, Location> unsetVariables, Set<String> shellVariables) {
+    static ServerInput ofReported(List<ServerConf> servers) {
+        return new ServerInput(servers, List.of(), Map.of(), Set.of());
+    }
+
+    /** Adds each unset variable to the unverified parts, unless the compiled configurations still refer to it. */
+    List<UnverifiedPart> unverifiedExcept(Set<String> keptVariables) {
+        var parts = new ArrayList<>(unverified);
+        unsetVariables.forEach((name, location) -> {
+            if (!keptVariables.contains(name)) {
+                parts.add(new UnverifiedPart(
+                        location.toString(),
+                        Messages.format("the value of `%s` is unknown, and the topology cannot refer to it", "$" + name),
+                        "Set the variable as it is on the servers, and import again."));
+            }
+        });
+        return parts;
+    }
+}
