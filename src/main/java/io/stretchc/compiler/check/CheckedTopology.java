@@ -6,6 +6,7 @@ import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.read.TopologyReader;
+import io.stretchc.language.schema.ExtensionKeys;
 import io.stretchc.language.schema.SchemaCheck;
 import io.stretchc.language.schema.TopologySchema;
 import io.stretchc.language.syntax.SourceDocument;
@@ -43,12 +44,14 @@ public record CheckedTopology(
     public static CheckedTopology of(
             Supplier<TopologySchema> schema, String file, String text, @Nullable ServerVersion version) {
         Result<SourceDocument> parsed = YamlReader.read(file, text);
-        SourceDocument document = parsed.value();
-        if (document == null) {
+        SourceDocument written = parsed.value();
+        if (written == null) {
             return unread(parsed.diagnostics());
         }
+        TopologySchema topologySchema = schema.get();
+        SourceDocument document = new ExtensionKeys(topologySchema).removeFrom(written);
         Topology declared = TopologyReader.read(document.root(), version);
-        SchemaCheck.Verdict schemaFindings = new SchemaCheck(schema.get()).check(document);
+        SchemaCheck.Verdict schemaFindings = new SchemaCheck(topologySchema).check(document);
         ResolvedTopology topology = Resolver.resolve(declared, schemaFindings.invalidPaths());
         RuleSet.Result ruleFindings = RuleSet.check(document, topology);
         var diagnostics = new ArrayList<>(parsed.diagnostics());

@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
@@ -12,38 +13,56 @@ import io.stretchc.language.topology.UserSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
+import java.util.Optional;
 
 /** Checks settings against the declared nats-server version. */
 final class VersionRules implements Rule {
+    private static final Path VERSION_PATH = Path.ROOT.child("cluster").child("server_version");
+    private static final String TRUNCATED_2_10 = "2.1.0";
+
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         Topology source = topology.source();
         ServerVersion version = source.cluster().version();
-        Path path = Path.ROOT.child("cluster").child("server_version");
         if (version == null) {
+            return;
+        }
+        boolean lacksPatch = isWrittenWithoutPatch(version, diagnostics.document());
+        if (lacksPatch && version.toString().equals(TRUNCATED_2_10)) {
+            diagnostics.add(Code.TP106, VERSION_PATH, """
+                    nats-server 2.1 is not supported. A tool that reads YAML may have shortened `2.10` to `2.1`.
+
+                    Set `server_version` to the full version that the servers run, such as `2.10.27`.""");
             return;
         }
         boolean tooOld = !ServerFact.SUPPORTED.isTrueFor(version);
         if (tooOld || version.major() != 2) {
             String cause = tooOld ? "older than " + ServerFact.SUPPORTED.since() : "not a 2.x version";
             String remedy = tooOld ? "Upgrade the servers" : "Run nats-server 2.x";
-            diagnostics.add(Code.TP106, path, """
+            diagnostics.add(Code.TP106, VERSION_PATH, """
                     nats-server %s is not supported: it is %s.
 
                     %s, or set `server_version` to the version that they run.""", version, cause, remedy);
             return;
         }
         KnownVersions.findAssumedEquivalent(version)
-                .ifPresent(known -> diagnostics.add(Code.TP112, path, """
+                .ifPresent(known -> diagnostics.add(Code.TP112, VERSION_PATH, """
                         nats-server %s is newer than the versions that stretchc knows. Plans assume that it behaves
                         like %s.
 
                         Run a recovery drill on %s before you rely on it, or stay on %s.""", version, known, version, known));
         if (KnownVersions.wasSkipped(version)) {
-            diagnostics.add(Code.TP113, path, """
+            diagnostics.add(Code.TP113, VERSION_PATH, """
                     nats-server %s was never released. The closest versions are %s.
 
                     Set `server_version` to the version that the servers run. `nats server list` shows it.""", version, KnownVersions.neighboursOf(version));
+        }
+        if (lacksPatch && !KnownVersions.wasSkipped(version)) {
+            diagnostics.add(Code.TP118, VERSION_PATH, """
+                    The version %s.%s is ambiguous, and is read as %s. Patch releases differ in their settings and in
+                    how they recover from a site loss.
+
+                    Set `server_version` to the full version that the servers run. `nats server list` shows it.""", version.major(), version.minor(), version);
         }
         var gate = new VersionGate(version, diagnostics);
         diagnostics.document().visitScalars((key, valuePath, text) -> checkValue(key, text, valuePath, gate));
@@ -51,6 +70,14 @@ final class VersionRules implements Rule {
         Path.ROOT
                 .child("streams")
                 .forEachItem(source.streams(), (stream, streamPath) -> checkStream(stream.config(), streamPath, gate));
+    }
+
+    /** Returns false if the command line overrides the version of the document with another one. */
+    private static boolean isWrittenWithoutPatch(ServerVersion version, SourceDocument document) {
+        return document.findText(VERSION_PATH)
+                .filter(text -> text.split("\\.", -1).length == 2)
+                .flatMap(ServerVersion::parse)
+                .equals(Optional.of(version));
     }
 
     private static void checkValue(String key, String text, Path path, VersionGate gate) {

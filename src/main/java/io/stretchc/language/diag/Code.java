@@ -43,6 +43,7 @@ public enum Code {
     TP115(ERROR, "`max_payload` exceeds `max_pending`"),
     TP116(ERROR, "Server cannot run as a pod"),
     TP117(WARNING, "`max_connections` rejects every client"),
+    TP118(WARNING, "nats-server version has no patch number"),
     AC101(WARNING, "No system account user"),
     AC102(ERROR, "More than one system account"),
     AC103(ERROR, "Account settings in operator mode"),

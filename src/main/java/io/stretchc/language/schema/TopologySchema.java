@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class TopologySchema {
     private static final int MAX_MATCHED_LENGTH = 512;
 
-    /** Keywords that need no validator of their own. */
+    /** Keywords that need no validator of their own. {@code patternProperties} shows editors the {@link ExtensionKeys}. */
     private static final List<String> UNVALIDATED_KEYWORDS =
-            List.of("$schema", "$id", "title", "description", "default", "examples", "definitions", "then", "else");
+            List.of("$schema", "$id", "title", "description", "default", "examples", "definitions", "then", "else", "patternProperties");
 
     /** The keywords that the schema may use. Any other is rejected, so that a misspelt rule is not silently ignored. */
     private static final List<KeywordType> VALIDATED_KEYWORDS = List.of(

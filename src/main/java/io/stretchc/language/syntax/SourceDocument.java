@@ -6,6 +6,7 @@ import io.stretchc.language.syntax.SourceNode.Entry;
 import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Sequence;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A parsed YAML file, which resolves paths to source positions. */
@@ -38,6 +39,19 @@ public record SourceDocument(String file, SourceNode root) {
         return path.pointsAtKey() || path.parent() == null || node == root
                 ? introducedBy
                 : valueSpan(node, introducedBy);
+    }
+
+    /** Returns the text of the scalar at a path; empty if there is none. */
+    public Optional<String> findText(Path path) {
+        SourceNode node = root;
+        for (String segment : path.segments()) {
+            Step step = descend(node, segment);
+            if (step == null) {
+                return Optional.empty();
+            }
+            node = step.value;
+        }
+        return node instanceof SourceNode.Scalar scalar ? Optional.of(scalar.text()) : Optional.empty();
     }
 
     /** Returns whether the document has this top-level key. */

@@ -27,12 +27,6 @@ final class YamlProblem {
 
     /** The first wording whose pattern matches is used. */
     private static final List<Wording> WORDINGS = List.of(
-            new Wording(
-                    "another document",
-                    Anchor.PROBLEM,
-                    "",
-                    "The file contains more than one document.",
-                    "Keep one document, and remove the `---` separators."),
             new Wording("mapping values are not allowed", Anchor.PROBLEM, "", "Unexpected colon.", """
                     Quote any value that contains a colon followed by a space. Otherwise, check the indentation, and
                     that the previous key has a colon."""),

@@ -8,6 +8,7 @@ import io.stretchc.language.diag.Result;
 import io.stretchc.language.diag.Span;
 import io.stretchc.platform.text.Messages;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -28,7 +30,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /**
  * Reads one YAML document into a tree with positions. It rejects what a configuration file does not need: duplicate
  * keys, type tags, multiple documents, more than {@value #MAX_CHARACTERS} characters, lines longer than {@value
- * #MAX_LINE}, and aliases that expand into more than {@value TreeBuilder#MAX_NODES} values.
+ * #MAX_LINE_LENGTH}, and aliases that expand into more than {@value TreeBuilder#MAX_NODES} values.
  */
 public final class YamlReader {
     public static final int MAX_CHARACTERS = 10 * 1024 * 1024;
@@ -58,14 +60,22 @@ public final class YamlReader {
             options.setMaxAliasesForCollections(Integer.MAX_VALUE); // TreeBuilder limits the expansion instead
             options.setNestingDepthLimit(MAX_DEPTH);
             var parser = new ParserImpl(new StreamReader(new StringReader(text)), options);
-            Node node = new Composer(parser, new StringOnlyResolver(), options).getSingleNode();
-            if (node == null) {
+            List<Node> documents = readDocuments(new Composer(parser, new StringOnlyResolver(), options));
+            if (documents.size() > 1) {
+                Span start = toSpan(documents.get(1).getStartMark());
+                var firstCharacter = new Span(start.line(), start.column(), start.line(), start.column() + 1);
+                return failure(file, Code.YM101, firstCharacter, """
+                        The file contains more than one document.
+
+                        Keep one document, and remove the `---` separators.""");
+            }
+            if (documents.isEmpty()) {
                 return failure(file, Code.YM102, Span.START, """
                         The file is empty or contains only comments.
 
                         Run `stretchc init` to create a topology.""");
             }
-            return new TreeBuilder(file).build(node);
+            return new TreeBuilder(file).build(documents.get(0));
         } catch (MarkedYAMLException e) {
             return new Result<>(null, List.of(YamlProblem.of(file, text, e)));
         } catch (ReaderException e) {
@@ -77,6 +87,18 @@ public final class YamlReader {
         } catch (YAMLException e) {
             return failure(file, Code.YM101, Span.START, "%s\n\nSimplify the document.", YamlProblem.describe(e));
         }
+    }
+
+    /** Returns the first two documents that have content. A stray {@code ---} starts an empty one. */
+    private static List<Node> readDocuments(Composer composer) {
+        var documents = new ArrayList<Node>();
+        while (documents.size() < 2 && composer.checkNode()) {
+            Node node = composer.getNode();
+            if (!(node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().isEmpty())) {
+                documents.add(node);
+            }
+        }
+        return documents;
     }
 
     private static Optional<Result<SourceDocument>> rejectLongLine(String file, String text) {

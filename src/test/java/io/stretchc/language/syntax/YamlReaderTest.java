@@ -234,7 +234,7 @@ class YamlReaderTest {
         Diagnostic diagnostic = only(read("a: 1\n---\nb: 2\n"));
 
         assertThat(diagnostic.code()).isEqualTo(Code.YM101);
-        assertThat(diagnostic.span().line()).isEqualTo(2);
+        assertThat(diagnostic.span().line()).isEqualTo(3);
         assertThat(diagnostic.fix()).contains("---");
     }
 
