@@ -33,7 +33,7 @@ defaults: &settings
     debug: true
     connect_error_reports: 7
     mqtt: { authorization: { username: walrus, password: { env: MQTT_PASSWORD } } }
-    ocsp: [penguin, { deep: ocelot }]
+    ocsp_cache: { birds: [penguin, { deep: ocelot }] }
     cluster: { compression: s2_auto }
     jetstream: { max_outstanding_catchup: 32000000 }
     leafnodes: { reconnect: 3s }

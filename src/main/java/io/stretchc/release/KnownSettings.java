@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which configuration settings each nats-server version has, as listed in {@code settings.txt}. A server refuses to
- * start with a setting that it does not know.
+ * Which configuration settings each nats-server version has, and their types, as listed in {@code settings.txt}. A
+ * server refuses to start with a setting that it does not know, or with a value of another type.
  */
 public final class KnownSettings {
     /** The name that stands for the top level of a configuration. */
@@ -29,7 +29,7 @@ public final class KnownSettings {
      * @param introducedIn the first version to have it, then the first patch to have it in each later minor version
      *     that started without it; empty if 2.9.0 has it
      */
-    private record KnownSetting(String canonicalName, List<ServerVersion> introducedIn) {}
+    private record KnownSetting(String canonicalName, ValueType type, List<ServerVersion> introducedIn) {}
 
     private KnownSettings() {}
 
@@ -93,6 +93,11 @@ public final class KnownSettings {
         return known == null ? name : known.canonicalName();
     }
 
+    /** Returns the type of a setting, if it is listed. The name must be in lower case. */
+    public static Optional<ValueType> typeOf(String block, String name) {
+        return Optional.ofNullable(BLOCKS.getOrDefault(block, Map.of()).get(name)).map(KnownSetting::type);
+    }
+
     /** Returns the names of the settings that a version has in a block. */
     public static NavigableSet<String> names(String block, ServerVersion version) {
         var names = new TreeSet<String>();
@@ -108,21 +113,27 @@ public final class KnownSettings {
                 .findFirst();
     }
 
-    /** Parses lines of the form {@code block name=synonym:version:version ...}. */
+    /** Parses lines of the form {@code block type name=synonym:version:version ...}, or {@code type name type}. */
     private static Map<String, Map<String, KnownSetting>> readTable() {
         var blocks = new TreeMap<String, Map<String, KnownSetting>>();
+        var types = new ValueTypeParser();
         for (String line :
                 PackagedText.readTable("release/settings.txt").lines().toList()) {
             String[] words = line.split(" ", -1);
+            if (words[0].equals("type")) {
+                types.define(words[1], words[2]);
+                continue;
+            }
+            ValueType type = types.parse(words[1]);
             Map<String, KnownSetting> block = blocks.computeIfAbsent(words[0], b -> new TreeMap<>());
-            for (String word : List.of(words).subList(1, words.length)) {
+            for (String word : List.of(words).subList(2, words.length)) {
                 String[] parts = word.split(":", -1);
                 var introducedIn = new ArrayList<ServerVersion>();
                 for (String version : List.of(parts).subList(1, parts.length)) {
                     introducedIn.add(ServerVersion.parse(version).orElseThrow());
                 }
                 List<String> names = List.of(parts[0].split("=", -1));
-                names.forEach(name -> block.put(name, new KnownSetting(names.get(0), introducedIn)));
+                names.forEach(name -> block.put(name, new KnownSetting(names.get(0), type, introducedIn)));
             }
         }
         return blocks;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@link KnownSettings} lists a setting for a version exactly if that nats-server knows it. */
 @Tag("long")
 final class KnownSettingsIT {
-    private static final Map<String, String> BLOCKS = Map.ofEntries(
+    /** A configuration for each block, with a place for one setting. */
+    static final Map<String, String> BLOCKS = Map.ofEntries(
             Map.entry(KnownSettings.TOP, "%s"),
             Map.entry("cluster", "cluster { %s }"),
             Map.entry("gateway", "gateway { %s }"),
@@ -28,9 +30,25 @@ final class KnownSettingsIT {
             Map.entry("websocket", "websocket { %s }"),
             Map.entry("account", "accounts { A { %s } }"),
             Map.entry("account_jetstream", "accounts { A { jetstream { %s } } }"),
+            Map.entry("account_limits", "accounts { A { limits { %s } } }"),
+            Map.entry("msg_trace", "accounts { A { msg_trace { dest: d, %s } } }"),
+            Map.entry("permissions", "authorization { default_permissions { %s } }"),
+            Map.entry("server_authorization", "cluster { authorization { %s } }"),
+            Map.entry("simple_authorization", "mqtt { authorization { %s } }"),
+            Map.entry("leaf_authorization", "leafnodes { authorization { %s } }"),
+            Map.entry("leaf_user", "leafnodes { authorization { users: [ { %s } ] } }"),
+            Map.entry("remote", "leafnodes { remotes: [ { urls: [ \"nats://127.0.0.1:1\" ], %s } ] }"),
+            Map.entry("compression", "cluster { compression { %s } }"),
+            Map.entry("jetstream_limits", "jetstream { limits { %s } }"),
+            Map.entry("batch_limits", "jetstream { limits { batch { %s } } }"),
+            Map.entry("tpm", "jetstream { tpm { %s } }"),
+            Map.entry("ocsp", "ocsp { %s }"),
             Map.entry("tls", "tls { %s }"),
             Map.entry("user", "accounts { A { users: [ { user: a, password: b, %s } ] } }"),
             Map.entry("authorization", "authorization { %s }"));
+
+    /** The unknown field may also be a block around the setting. */
+    private static final Pattern UNKNOWN_FIELD = Pattern.compile("(?i)(unknown|unsupported) field");
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.14.11", "2.15.1", "2.15.3", "2.15.4"})
@@ -45,7 +63,7 @@ final class KnownSettingsIT {
                 }
                 String output = testConfig(
                         versionText, home, BLOCKS.getOrDefault(block, "%s").formatted(name + ": 5\n"));
-                if (!output.replace("[", "").contains("unknown field \"" + name + "\"")) {
+                if (!UNKNOWN_FIELD.matcher(output).find()) {
                     known.add(block + "." + name);
                 }
             }

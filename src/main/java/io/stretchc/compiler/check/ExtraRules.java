@@ -4,7 +4,6 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Access;
@@ -18,18 +17,13 @@ import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UserSpec;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.platform.text.Secrets;
 import io.stretchc.release.KnownSettings;
-import io.stretchc.release.ValueType;
-import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,17 +46,14 @@ record ExtraRules(
 
     private static final String ADVERTISE = "advertise";
     private static final String INCLUDE = "include";
-    private static final Pattern SETTING_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,63}");
-    private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+    private static final String KNOWN_URLS = "verify_cert_and_check_known_urls";
+    private static final Set<String> CLIENT_TLS_KINDS = Set.of("client", "leaf", "websocket");
 
     /** Settings that are generated only for servers with a monitoring port. */
     private static final Set<String> MONITORING_SETTINGS = Set.of("http", "https", "https_port");
 
     /** Settings that are generated only for servers that advertise their host. */
     private static final Set<String> ADVERTISE_SETTINGS = Set.of("client_advertise", ADVERTISE);
-
-    /** Blocks whose keys are subjects. */
-    private static final Set<String> MAPPINGS = Set.of("mappings", "maps");
 
     static void check(ResolvedTopology topology, Diagnostics diagnostics) {
         List<ClusterModel> clusters = topology.clusters();
@@ -131,8 +122,6 @@ record ExtraRules(
             Set<String> generated = generatedSettings(account);
 
             checkOwnedExtra(account.isGlobal() ? "authorization" : "account", account.extra(), generated, path);
-            Path jetstream = path.child("extra").child("jetstream");
-            checkKnownToVersion("account_jetstream", account.extra().block("jetstream"), jetstream);
             path.child("users").forEachItem(account.users(), (user, userPath) -> {
                 checkOwnedExtra("user", user.extra(), generatedSettings(user), userPath);
             });
@@ -141,11 +130,17 @@ record ExtraRules(
 
     private void checkTls(TlsBlock block, Path path) {
         var generated =
-                new HashSet<>(Set.of("cert_file", "key_file", "certs", "certificates", "ca_file", "verify", "verify_and_map", "timeout"));
+                new HashSet<>(Set.of("cert_file", "key_file", "certs", "ca_file", "verify", "verify_and_map", "timeout"));
         if (block.handshakeFirst()) {
             generated.add("handshake_first");
         }
         checkOwnedExtra("tls", block.extra(), generated, path);
+        if (CLIENT_TLS_KINDS.contains(path.segment()) && Setting.Literal.TRUE.equals(block.extra().get(KNOWN_URLS))) {
+            diagnostics.add(Code.TP109, path.child("extra").child(KNOWN_URLS), """
+                    nats-server will not start: `%s` applies only to routes and gateways.
+
+                    Remove it.""", KNOWN_URLS);
+        }
     }
 
     private static Set<String> generatedSettings(AccountSpec account) {
@@ -183,12 +178,17 @@ record ExtraRules(
      */
     private void checkOwnedExtra(String block, Setting.Block extra, Set<String> generated, Path owner) {
         Path path = owner.child("extra");
-        checkKnownToVersion(block, extra, path);
-        checkValueTypes(block, extra, path);
-        checkSyntax(extra, path);
+        checkReadable(block, extra, path);
         extra.entries().stream()
                 .filter(entry -> generated.contains(canonicalName(block, entry)))
                 .forEach(entry -> reportCollision(entry.name(), path.child(entry.name())));
+    }
+
+    private void checkReadable(String block, Setting.Block extra, Path path) {
+        new ExtraSyntaxRules(diagnostics).checkSyntax(extra, path);
+        if (version != null) {
+            new ExtraTypeRules(diagnostics, version).checkBlock(block, extra, path);
+        }
     }
 
     /** Resolves case and synonyms to the name that the tables of settings use. */
@@ -198,9 +198,7 @@ record ExtraRules(
 
     private void checkServerExtra(ServerSettings settings, Path path) {
         Path extra = path.child("extra");
-        checkKnownToVersion(KnownSettings.TOP, settings.extra(), extra);
-        checkValueTypes(KnownSettings.TOP, settings.extra(), extra);
-        checkSyntax(settings.extra(), extra);
+        checkReadable(KnownSettings.TOP, settings.extra(), extra);
         for (Setting.Entry entry : settings.extra().entries()) {
             String name = canonicalName(KnownSettings.TOP, entry);
             if (GeneratedSettings.isGenerated(KnownSettings.TOP, name)
@@ -223,60 +221,6 @@ record ExtraRules(
                 && servers.stream()
                         .filter(s -> s.extra().get(extraKey) != null)
                         .noneMatch(s -> monitoring ? s.ports().monitor() != null : s.advertise());
-    }
-
-    /** Reports settings that the declared version does not know, which would keep its servers from starting. */
-    private void checkKnownToVersion(String block, Setting.Block settings, Path path) {
-        ServerVersion declared = version;
-        if (declared == null) {
-            return;
-        }
-        boolean topLevel = block.equals(KnownSettings.TOP);
-        for (Setting.Entry entry : settings.entries()) {
-            String name = entry.name().toLowerCase(Locale.ROOT);
-            if (KnownSettings.has(block, name, declared)
-                    || !SETTING_NAME.matcher(name).matches()
-                    || name.equals(INCLUDE)) {
-                if (topLevel && KnownSettings.isBlockListed(name) && entry.value() instanceof Setting.Block inner) {
-                    checkKnownToVersion(name, inner, path.child(entry.name()));
-                }
-                continue;
-            }
-            String displayName = topLevel ? entry.name() : block.replace('_', '.') + "." + entry.name();
-            String since = KnownSettings.since(block, name, declared)
-                    .map(v -> "nats-server " + v)
-                    .orElse("");
-            String remedy = since.isEmpty()
-                    ? NameSuggester.findClosest(name, KnownSettings.names(block, declared))
-                            .map(near -> "Did you mean " + Messages.quote(near) + "?")
-                            .orElse("Remove it.")
-                    : "Remove it, or upgrade to " + since + ".";
-            String availability = since.isEmpty() ? "" : ", which was added in " + since;
-            diagnostics.add(
-                    Code.TP107, path.child(entry.name()).key(), """
-                    nats-server %s will not start: it does not support the setting `%s`%s.
-
-                    %s""", declared, displayName, availability, remedy);
-        }
-    }
-
-    /**
-     * Reports values of the wrong type, such as the string {@code no} for a boolean, which keep a server from starting.
-     */
-    private void checkValueTypes(String block, Setting.Block settings, Path path) {
-        for (Setting.Entry entry : settings.entries()) {
-            String name = canonicalName(block, entry);
-            if (block.equals(KnownSettings.TOP) && entry.value() instanceof Setting.Block inner) {
-                checkValueTypes(name, inner, path.child(entry.name()));
-            }
-            ValueType.of(block, name)
-                    .filter(type -> !type.accepts(entry.value()))
-                    .ifPresent(type -> diagnostics.add(
-                            Code.TP109, path.child(entry.name()), """
-                            nats-server will not start: the value of `%s` is invalid.
-
-                            Use %s.""", entry.name(), type.description()));
-        }
     }
 
     /** Checks extra settings that are merged into a generated block, such as {@code cluster}. */
@@ -312,76 +256,6 @@ record ExtraRules(
                 `%s` in `extra` conflicts with a setting that stretchc generates.
 
                 Remove it, and use the topology key for this setting. `stretchc explain TP108` lists these keys.""", name);
-    }
-
-    private void checkSyntax(Setting value, Path path) {
-        if (value instanceof Setting.Sequence many) {
-            path.forEachItem(many.items(), this::checkSyntax);
-        } else if (value instanceof Setting.Literal literal) {
-            checkNumber(literal.value(), path);
-        } else if (value instanceof Setting.Variable variable
-                && !VARIABLE_NAME.matcher(variable.name()).matches()) {
-            diagnostics.add(Code.TP109, path.child("env"), """
-                    `%s` is not a valid environment variable name.
-
-                    Use letters, digits and `_`, and do not start with a digit.""", variable.name());
-        } else if (value instanceof Setting.Block block) {
-            var names = new HashSet<String>();
-            block.entries().forEach(entry -> checkEntrySyntax(entry, path.child(entry.name()), names));
-        }
-    }
-
-    private void checkEntrySyntax(Setting.Entry entry, Path path, Set<String> seenNames) {
-        String name = entry.name().toLowerCase(Locale.ROOT);
-        if (MAPPINGS.contains(name) && entry.value() instanceof Setting.Block mappings) {
-            for (Setting.Entry mapping : mappings.entries()) {
-                if (mapping.name().indexOf('"') >= 0 || mapping.name().chars().anyMatch(Character::isISOControl)) {
-                    diagnostics.add(Code.TP109, path.child(mapping.name()).key(), """
-                            nats-server cannot parse the subject `%s`.
-
-                            Remove the quote or control character.""", mapping.name());
-                }
-                checkSyntax(mapping.value(), path.child(mapping.name()));
-            }
-            return;
-        }
-        // TextRules checks the path of an included file.
-        boolean includesFile = entry.name().equals(INCLUDE) && entry.value() instanceof Setting.Text;
-        if (!SETTING_NAME.matcher(entry.name()).matches() || (name.equals(INCLUDE) && !includesFile)) {
-            diagnostics.add(Code.TP109, path.key(), """
-                    `%s` is not a valid name for a nats-server setting.
-
-                    Use letters, digits and `_`. `include` takes a file path.""", entry.name());
-        } else if (!seenNames.add(name)) {
-            diagnostics.add(Code.TP108, path.key(), """
-                    The setting `%s` appears twice. Setting names are case-insensitive in nats-server.
-
-                    Remove one of the two.""", entry.name());
-        }
-        boolean isPlainText = entry.value() instanceof Setting.Text text
-                ? !Secrets.isPublicValue(entry.name(), text.value())
-                : entry.value() instanceof Setting.Literal;
-        if (isPlainText && Secrets.isSecretKey(entry.name())) {
-            diagnostics.add(Code.AC105, path, """
-                    `%s` in `extra` contains a plaintext secret.
-
-                    Use `%s` to read it from an environment variable of the server.""", entry.name(), entry.name() + ": { env: NAME }");
-        }
-        checkSyntax(entry.value(), path);
-    }
-
-    /**
-     * nats-server reads {@code 1e3} as the size {@code 1e} (exa) followed by a stray 3, and reads integers as 64 bits
-     * (2.9 to 2.15).
-     */
-    private void checkNumber(String text, Path path) {
-        boolean exponent = text.matches("-?[0-9.]+[eE].*");
-        if (exponent || (text.matches("-?[0-9]+") && new BigInteger(text).bitLength() > 63)) {
-            diagnostics.add(Code.TP109, path, """
-                    nats-server cannot parse the number `%s`: it supports no exponents and at most 64 bits.
-
-                    Write out all digits, or quote the value if it is a string.""", text);
-        }
     }
 
     /**

@@ -70,23 +70,24 @@ record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<S
             return;
         }
         text.append(indent).append(entry.name()).append(": ");
-        if (MAPPINGS.contains(entry.name().toLowerCase(Locale.ROOT))
-                && entry.value() instanceof Setting.Block mappings) {
-            writeMappings(mappings, indent, text);
+        if (Setting.Entry.hasUserKeys(entry.name()) && entry.value() instanceof Setting.Block block) {
+            writeUserKeys(entry.name(), block, indent, text);
         } else {
             writeValue(entry.value(), indent, text);
         }
         text.append('\n');
     }
 
-    private void writeMappings(Setting.Block mappings, String indent, StringBuilder text) {
+    private void writeUserKeys(String blockName, Setting.Block block, String indent, StringBuilder text) {
+        boolean hasSubjects = MAPPINGS.contains(blockName.toLowerCase(Locale.ROOT));
         text.append("{\n");
-        for (Setting.Entry mapping : mappings.entries()) {
+        for (Setting.Entry entry : block.entries()) {
+            boolean needsQuotes = hasSubjects || !entry.hasPlainName() || entry.name().equalsIgnoreCase(INCLUDE);
             text.append(indent)
                     .append("  ")
-                    .append(ConfText.quotedName(mapping.name()))
+                    .append(needsQuotes ? ConfText.quotedName(entry.name()) : entry.name())
                     .append(": ");
-            writeValue(mapping.value(), indent + "  ", text);
+            writeValue(entry.value(), indent + "  ", text);
             text.append('\n');
         }
         text.append(indent).append('}');

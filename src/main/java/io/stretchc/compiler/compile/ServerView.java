@@ -78,7 +78,7 @@ final class ServerView {
         List<GatewaySpec.Remote> others = gateway == null ? List.of() : gateway.clusters();
         values.put(
                 "gateways", others.stream().map(o -> remoteGateway(o, server)).toList());
-        var extra = ExtraWriter.forServer(server.extra(), server);
+        var extra = ExtraWriter.forServer(SecondsWithUnit.in(server.extra(), cluster.version()), server);
         values.put("extra", extra.topLevel());
         LISTENER_BLOCKS.forEach(block -> {
             String purpose = block.equals("leafnodes") ? "leaf" : block;

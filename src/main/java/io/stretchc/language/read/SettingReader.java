@@ -8,14 +8,10 @@ import io.stretchc.language.syntax.SourceNode.Sequence;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.Setting;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads the free-form nats-server settings under a key {@code extra}. */
 final class SettingReader {
-    /** Blocks whose keys the user chooses. In these, {@code env} is an ordinary key and not a variable reference. */
-    private static final Set<String> BLOCKS_WITH_USER_KEYS = Set.of("mappings", "maps", "server_metadata", "headers");
-
     private static final Pattern SIZE = Pattern.compile("\\d+([KMGT]|[KMGTkmgt][Ii]?[Bb])");
 
     private SettingReader() {}
@@ -48,7 +44,7 @@ final class SettingReader {
     /** A mapping of the form <code>{ env: NAME }</code> refers to an environment variable of the server. */
     private static Setting readVariableOrBlock(String name, Mapping mapping) {
         String variable = new Fields(mapping).getString("env", "");
-        if (!variable.isEmpty() && mapping.entries().size() == 1 && !BLOCKS_WITH_USER_KEYS.contains(name)) {
+        if (!variable.isEmpty() && mapping.entries().size() == 1 && !Setting.Entry.hasUserKeys(name)) {
             return new Setting.Variable(variable);
         }
         return readBlock(mapping);

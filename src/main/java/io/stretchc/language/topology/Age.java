@@ -15,7 +15,7 @@ public record Age(BigDecimal nanoseconds) implements Comparable<Age> {
     /** nats-server holds a duration in 64 bits, which is about 292 years. */
     private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    private static final Pattern NUMBER_WITH_UNIT = Pattern.compile("(\\d{1,30}(?:\\.\\d{1,30})?)(\\p{L}+)");
+    private static final Pattern NUMBER_WITH_UNIT = Pattern.compile("(\\d{1,30}(?:\\.\\d{0,30})?|\\.\\d{1,30})(\\p{L}+)");
 
     /** Parses a duration of a topology; empty if it is invalid. As in the CLI, {@code -1} is zero, for no limit. */
     public static Optional<Age> parse(String text) {
@@ -49,7 +49,7 @@ public record Age(BigDecimal nanoseconds) implements Comparable<Age> {
     private static @Nullable Duration serverUnit(String symbol) {
         return switch (symbol) {
             case "ns" -> Duration.ofNanos(1);
-            case "us", "µs" -> Duration.ofNanos(1000);
+            case "us", "µs", "μs" -> Duration.ofNanos(1000);
             case "ms" -> Duration.ofMillis(1);
             case "s" -> Duration.ofSeconds(1);
             case "m" -> Duration.ofMinutes(1);

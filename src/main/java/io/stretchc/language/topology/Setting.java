@@ -2,6 +2,9 @@ package io.stretchc.language.topology;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The value of a free-form nats-server setting, as written under {@code extra} in the topology. */
@@ -10,7 +13,9 @@ public sealed interface Setting {
     record Text(String value) implements Setting {}
 
     /** A number or boolean, exactly as written. */
-    record Literal(String value) implements Setting {}
+    record Literal(String value) implements Setting {
+        public static final Literal TRUE = new Literal("true");
+    }
 
     /** A reference to an environment variable of the server, which keeps secrets out of the topology. */
     record Variable(String name) implements Setting {}
@@ -61,5 +66,20 @@ public sealed interface Setting {
     }
 
     /** An entry of a block. */
-    record Entry(String name, Setting value) {}
+    record Entry(String name, Setting value) {
+        private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,63}");
+
+        /** Blocks whose keys the user chooses, such as subjects or HTTP headers. */
+        private static final Set<String> BLOCKS_WITH_USER_KEYS = Set.of("mappings", "maps", "server_metadata", "headers");
+
+        /** Returns whether the name could be that of a setting, and so needs no quotes. */
+        public boolean hasPlainName() {
+            return PLAIN_NAME.matcher(name).matches();
+        }
+
+        /** Returns whether the keys of the block with this name are text of the user's choice, and not settings. */
+        public static boolean hasUserKeys(String name) {
+            return BLOCKS_WITH_USER_KEYS.contains(name.toLowerCase(Locale.ROOT));
+        }
+    }
 }
