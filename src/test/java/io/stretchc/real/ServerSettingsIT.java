@@ -33,7 +33,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys for certificates, connection limits and route authorization have their effect on real servers. */
@@ -89,11 +88,10 @@ final class ServerSettingsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.10.27, full_mesh", "2.15.4, full_mesh", "2.10.27, seeds", "2.15.4, seeds"})
-    void routeAuthorizationCanBeAddedAndRemovedOneServerAtATime(String version, String mode) throws Exception {
-        String routes = "seeds_per_site: 1, mode: " + mode;
-        Path open = compile(version, THREE_SERVERS.size(), routes, "", "");
-        Path closed = compile(version, THREE_SERVERS.size(), routes + ", " + AUTHORIZATION, "", "");
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
+    void routeAuthorizationCanBeAddedAndRemovedOneServerAtATime(String version) throws Exception {
+        Path open = compile(version, THREE_SERVERS.size(), "", "", "");
+        Path closed = compile(version, THREE_SERVERS.size(), AUTHORIZATION, "", "");
         for (int server : THREE_SERVERS) {
             start(server, version, open, "");
         }
@@ -107,6 +105,21 @@ final class ServerSettingsIT {
             start(server, version, open, "");
             awaitFullMesh();
         }
+    }
+
+    @Test
+    void firstServerThatRequiresCredentialsIsPartitionedWithSeedRoutes() throws Exception {
+        String seeds = "mode: seeds, seeds_per_site: 1";
+        Path open = compile("2.15.4", THREE_SERVERS.size(), seeds, "", "");
+        for (int server : THREE_SERVERS) {
+            start(server, "2.15.4", open, "");
+        }
+        awaitFullMesh();
+
+        RealServer seed = start(0, "2.15.4", compile("2.15.4", THREE_SERVERS.size(), seeds + ", " + AUTHORIZATION, "", ""), "first");
+
+        await().until(() -> seed.log().contains("Authentication Failure"));
+        assertThat(peersOf(0)).isEmpty();
     }
 
     @Test

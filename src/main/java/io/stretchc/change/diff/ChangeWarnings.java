@@ -5,6 +5,7 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.language.topology.ServerName;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -40,6 +42,7 @@ final class ChangeWarnings {
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
         collector.warnings.addAll(routeWarnings(servers));
+        after.clusters().forEach(cluster -> seedRouteWarning(servers, cluster).ifPresent(collector.warnings::add));
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         if (!before.backbone().routes().equals(after.backbone().routes())) {
             RouteAuthorization.findRoutesVariable(after.backbone())
@@ -165,6 +168,18 @@ final class ChangeWarnings {
             warnings.add(new Warning(new WarningCause.RouteTlsSwitched()));
         }
         return warnings;
+    }
+
+    /**
+     * Warns if route authorization is switched on or off while not every server lists every other. The first server that
+     * required credentials then had no routes (2.15.4); with a full mesh, all routes returned (2.10.27, 2.15.4).
+     */
+    static Optional<Warning> seedRouteWarning(List<ServerChange> servers, ClusterModel cluster) {
+        boolean isSwitched = servers.stream()
+                .anyMatch(server -> server.cluster().equals(cluster.name()) && server.changesSetting("cluster.authorization"));
+        return isSwitched && cluster.routes().size() < cluster.servers().size()
+                ? Optional.of(new Warning(new WarningCause.RouteAuthorizationWithSeeds()))
+                : Optional.empty();
     }
 
     private void checkAddresses(List<ServerChange> servers) {

@@ -121,8 +121,10 @@ public record TopologyComparison(
     }
 
     /** Returns why servers cannot take these changes one at a time; empty if they can. */
-    public static List<String> findRolloutObstacles(List<ServerChange> servers) {
-        return rolloutWarnings(servers).stream().map(Warning::text).toList();
+    public static List<String> findRolloutObstacles(List<ServerChange> servers, ClusterModel after) {
+        return Stream.concat(rolloutWarnings(servers).stream(), ChangeWarnings.seedRouteWarning(servers, after).stream())
+                .map(Warning::text)
+                .toList();
     }
 
     /** Returns the warnings about the changes that servers cannot take one at a time. */

@@ -386,6 +386,22 @@ public sealed interface WarningCause {
         }
     }
 
+    /** Route authorization is added or removed, while the servers list only seed routes. */
+    record RouteAuthorizationWithSeeds() implements WarningCause {
+        @Override
+        public Kind kind() {
+            return Kind.ROUTES;
+        }
+
+        @Override
+        public String describe() {
+            return Messages.joinLines("""
+                    Route authorization cannot be added or removed with seed routes. An updated server would be
+                    partitioned, because only servers that have the credentials can open a route to one that requires
+                    them. Apply `routes.mode: full_mesh` first, and return to `seeds` afterwards.""");
+        }
+    }
+
     /** The CA and the certificates of the routes are replaced in one step. */
     record RouteCertificatesChanged() implements WarningCause {
         @Override

@@ -352,7 +352,7 @@ public final class ChangePlanner {
                     .map(risk -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, risk.sentence(), risk.remedy()))
                     .toList();
         }
-        var obstacles = new ArrayList<>(TopologyComparison.findRolloutObstacles(changes));
+        var obstacles = new ArrayList<>(TopologyComparison.findRolloutObstacles(changes, target.backbone()));
         for (ServerChange change : changes) {
             change.sharesAddressWith()
                     .filter(former -> snapshot.server(former).isPresent())

@@ -42,6 +42,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TopologyComparisonTest {
     @Test
@@ -508,5 +510,16 @@ class TopologyComparisonTest {
                 new MetaGroup(0, List.of(), new MetaGroup.Now(null, List.of())),
                 List.of(foo),
                 List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"full_mesh, 0", "seeds, 1"})
+    void routeAuthorizationCanBeSwitchedOnlyWithAFullMesh(String mode, int obstacles) {
+        String yaml = Topologies.STRETCH.replace("  domain: hub\n", "  domain: hub\n  routes: { mode: " + mode + " }\n");
+        ResolvedTopology open = Topologies.resolve(yaml);
+        ResolvedTopology closed = Topologies.resolve(yaml.replace("routes: {", "routes: { authorization: { user: r, password: { env: P } },"));
+
+        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(open, closed), closed.backbone())).hasSize(obstacles);
+        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(closed, open), open.backbone())).hasSize(obstacles);
     }
 }

@@ -58,6 +58,7 @@ class WarningCauseTest {
                 new WarningCause.ServersUnreachable(servers),
                 new WarningCause.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
                 new WarningCause.RouteCredentialsChanged(),
+                new WarningCause.RouteAuthorizationWithSeeds(),
                 new WarningCause.RouteCertificatesChanged(),
                 new WarningCause.RouteTlsSwitched(),
                 new WarningCause.AddressesChanged(servers),
