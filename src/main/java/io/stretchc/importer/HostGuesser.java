@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>the host that the server advertises, or the only one on which it listens;
+ *   <li>the name of its container that a route leads to;
  *   <li>the route that contains the server's name;
+ *   <li>the name of its container, if the routes lead to other containers;
  *   <li>the only route that other servers list and this one does not;
  *   <li>as a guess, any route that no other server has claimed.
  * </ol>
@@ -45,9 +47,15 @@ final class HostGuesser {
             routesByServer.put(server.name(), routes);
             allRoutes.addAll(routes);
         }
+        Set<String> routeHosts = allRoutes.stream().map(HostPort::parseHost).collect(Collectors.toSet());
+        boolean areRoutesToContainers = servers.size() > 1
+                && (routeHosts.isEmpty()
+                        || servers.stream().flatMap(s -> s.hostNames().stream()).anyMatch(routeHosts::contains));
         for (ServerConf server : servers) {
             String host = findStatedHost(server)
+                    .or(() -> server.hostNames().stream().filter(routeHosts::contains).findFirst())
                     .or(() -> findRouteWithName(server))
+                    .or(() -> server.hostNames().stream().filter(name -> areRoutesToContainers).findFirst())
                     .or(() -> findByElimination(server))
                     .orElse("");
             hostsByServer.put(server.name(), host);

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings its settings, normalized by {@link ConfNormalizer}
  * @param version the nats-server version; null if it is unknown
  * @param digest the digest that a server reports when it runs this file; null if it is unknown
+ * @param hostNames the names by which its deployment makes it reachable
  * @param traits what else is known about the server
  */
 public record ServerConf(
@@ -36,6 +37,7 @@ public record ServerConf(
         ConfBlock settings,
         @Nullable ServerVersion version,
         @Nullable String digest,
+        List<String> hostNames,
         Set<Trait> traits) {
     /** A fact about a server that its settings do not show. */
     public enum Trait {
@@ -57,19 +59,19 @@ public record ServerConf(
 
     /** Creates a configuration with an unknown version and digest. */
     public ServerConf(String file, String name, boolean named, ConfBlock meaning) {
-        this(file, name, named, meaning, null, null, Set.of());
+        this(file, name, named, meaning, null, null, List.of(), Set.of());
     }
 
     public ServerConf withVersion(@Nullable ServerVersion version) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, digest, traits);
+        return new ServerConf(file, name, hasExplicitName, settings, version, digest, hostNames, traits);
     }
 
     public ServerConf withDigest(@Nullable String newDigest) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest, traits);
+        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest, hostNames, traits);
     }
 
     public ServerConf withSettings(ConfBlock newSettings) {
-        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest, traits);
+        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest, hostNames, traits);
     }
 
     /** Normalizes a configuration. A server without {@code server_name} is named after its file. */
@@ -96,6 +98,7 @@ public record ServerConf(
                 named.settings,
                 identity.version(),
                 null,
+                identity.hostNames(),
                 isPod ? Set.of(Trait.POD) : Set.of());
     }
 
@@ -127,7 +130,7 @@ public record ServerConf(
         newTraits.addAll(traits);
         return names.stream()
                 .map(n -> new ServerConf(
-                        file, n, /* hasExplicitName= */ true, settings.with("server_name", n), version, null, newTraits))
+                        file, n, /* hasExplicitName= */ true, settings.with("server_name", n), version, null, List.of(), newTraits))
                 .toList();
     }
 

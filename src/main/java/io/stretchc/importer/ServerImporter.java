@@ -121,8 +121,8 @@ record ServerImporter(
                     || AccountImporter.GLOBAL_ACCOUNT_SETTINGS.contains(name)) {
                 return;
             }
-            if (GeneratedSettings.isGeneratedBlock(name) && value instanceof ConfBlock block) {
-                extra.add(name, importExtraOfBlock(server, name, block));
+            if (GeneratedSettings.isGeneratedBlock(name)) {
+                extra.add(name, importExtraOfBlock(server, name, conf.block(name)));
             } else if (belongsInExtra(server, KnownSettings.TOP, name)) {
                 extra.putIfNotNull(
                         name, ExtraSettings.forServer(secrets, server).convert(conf, name, name));

@@ -4,9 +4,7 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.language.topology.Tls;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.release.KnownSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -36,12 +34,6 @@ public final class TopologyImporter {
     /** The top-level settings that the topology groups under {@code operator}. */
     private static final List<String> OPERATOR_SETTINGS =
             List.of("operator", "trusted_keys", "system_account", "resolver", "resolver_preload", "resolver_tls");
-
-    /** A flag in the topology, whereas nats-server also accepts a delay. */
-    private static final String HANDSHAKE_FIRST = "handshake_first";
-
-    private static final List<String> TLS_KEYS =
-            List.of("cert_file", "key_file", "ca_file", "verify", "verify_and_map", "timeout", HANDSHAKE_FIRST);
 
     /** The keys of the topology from which the compiler writes tags such as {@code dc:paris}. */
     private static final List<String> LOCATION_KEYS = List.of("dc", "region");
@@ -105,7 +97,7 @@ public final class TopologyImporter {
         // The header comes first, but its text depends on everything else.
         var topology = new YamlMap().add(HEADER_COMMENT, "").add("format", 1).add("cluster", importClusterSettings());
         addServers(topology);
-        topology.add("tls", importTls());
+        topology.add("tls", new TlsImporter(version, secrets).importListeners(servers));
         addGateway(topology);
         addAccess(topology);
         var streamImporter = new StreamImporter(siteGuess);
@@ -195,11 +187,32 @@ public final class TopologyImporter {
         var settingsByServer = new LinkedHashMap<String, YamlMap>();
         servers.forEach(server -> settingsByServer.put(server.name(), serverImporter.importServer(server)));
         addSecretIncludes(settingsByServer);
-        topology.add("defaults", CommonSettings.extract(List.copyOf(settingsByServer.values())));
+        YamlMap defaults = CommonSettings.extract(List.copyOf(settingsByServer.values()));
+        moveRouteAuthorization(defaults, settingsByServer.values(), topology.child("cluster"));
+        topology.add("defaults", defaults);
         var sites = new ArrayList<YamlMap>();
         siteGuess.sites().forEach((name, members) -> sites.add(importSite(name, members, settingsByServer)));
         topology.add("sites", sites);
         addServerNotes(hosts);
+    }
+
+    /** Moves the route authorization from {@code extra} to its own key, if that can express it for all servers. */
+    private static void moveRouteAuthorization(YamlMap defaults, Collection<YamlMap> servers, YamlMap cluster) {
+        if (!hasRouteAuthorization(defaults) || servers.stream().anyMatch(TopologyImporter::hasRouteAuthorization)) {
+            return;
+        }
+        YamlMap extra = defaults.child("extra");
+        YamlMap block = extra.child("cluster");
+        if (block.get("authorization") instanceof YamlMap authorization
+                && Set.of("user", "password", "timeout").containsAll(authorization.keySet())
+                && authorization.get("user") instanceof String user
+                && !user.contains("{")
+                && authorization.get("password") instanceof YamlMap
+                && authorization.getOrDefault("timeout", 0) instanceof Number) {
+            cluster.child("routes").put("authorization", block.remove("authorization"));
+            extra.remove("cluster", Map.of());
+            defaults.remove("extra", Map.of());
+        }
     }
 
     private boolean isSingleServer() {
@@ -228,7 +241,7 @@ public final class TopologyImporter {
             notes.add("Hosts: guessed from the routes for " + abbreviate(hosts.guessedServers()) + ".");
         }
         if (!servers.stream().allMatch(ServerConf::hasExplicitName)) {
-            notes.add("Names: a server without `server_name` is named after its file.");
+            notes.add("Names: a server without `server_name` is named after its file, service or pod.");
         }
     }
 
@@ -298,47 +311,6 @@ public final class TopologyImporter {
                 && cluster.containsKey("authorization");
     }
 
-    /** Imports the TLS settings for each kind of connection from the first server that has any. */
-    private YamlMap importTls() {
-        var tlsByKind = new YamlMap();
-        for (String kind : Tls.KINDS) {
-            for (ServerConf server : servers) {
-                ConfBlock listener = switch (kind) {
-                    case "client" -> server.settings();
-                    case "leaf" -> server.settings().block("leafnodes");
-                    default -> server.settings().block(kind);
-                };
-                if (listener.get("tls") instanceof ConfBlock tls) {
-                    tlsByKind.putIfNotNull(kind, importTlsBlock(tls, server, kind));
-                    break;
-                }
-            }
-        }
-        return tlsByKind;
-    }
-
-    /** Returns null for a block without a certificate and key, which the topology requires. */
-    private @Nullable YamlMap importTlsBlock(ConfBlock tls, ServerConf server, String secretOwner) {
-        if (!tls.containsKey("cert_file") || !tls.containsKey("key_file")) {
-            return null;
-        }
-        var settings = new YamlMap();
-        List<String> keys = TLS_KEYS.stream()
-                .filter(key -> !key.equals(HANDSHAKE_FIRST) || tls.get(key) instanceof Boolean)
-                .toList();
-        for (String key : keys) {
-            Object value = tls.get(key);
-            settings.putIfNotNull(key, value instanceof String text ? server.insertPlaceholder(text) : value);
-        }
-        var extraSettings = ExtraSettings.forServer(secrets, server);
-        for (String name : tls.keySet()) {
-            if (!keys.contains(name) && KnownSettings.has("tls", name, version)) {
-                settings.child("extra").putIfNotNull(name, extraSettings.convert(tls, name, secretOwner));
-            }
-        }
-        return settings;
-    }
-
     private void addGateway(YamlMap topology) {
         ConfBlock conf = firstServer.settings().block("gateway");
         if (conf.isEmpty()) {
@@ -347,13 +319,14 @@ public final class TopologyImporter {
         YamlMap gateway = topology.child("gateway");
         gateway.putIfNotNull("reject_unknown_cluster", conf.get("reject_unknown_cluster"));
         if (conf.get("gateways") instanceof List<?> remotes) {
+            var tlsImporter = new TlsImporter(version, secrets);
             var clusters = new ArrayList<YamlMap>();
             for (Object item : remotes) {
                 if (item instanceof ConfBlock remote && remote.get("urls") instanceof List<?> urls) {
                     clusters.add(new YamlMap()
                             .add("name", String.valueOf(remote.get("name")))
                             .add("hosts", ServerConf.addressesOf(urls))
-                            .add("tls", importTlsBlock(remote.block("tls"), firstServer, "gateway")));
+                            .add("tls", tlsImporter.importBlock(remote.block("tls"), firstServer, "gateway")));
                 }
             }
             gateway.put("clusters", clusters);

@@ -28,6 +28,8 @@ import io.stretchc.importer.StreamConf;
 import io.stretchc.importer.TopologyImporter;
 import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.importer.deployment.UnverifiedPart;
+import io.stretchc.language.diag.Code;
+import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
@@ -171,18 +173,24 @@ public record ImportRun(Console console) {
             console.err()
                     .print(DiagnosticReporter.render(
                             List.of(loaded), DiagnosticReporter.Format.text, console.messageScreen()));
-            input.unverifiedExcept(imported.secrets().keySet())
+            input.unverifiedExcept(imported.secrets().keySet(), null)
                     .forEach(part -> console.say("Warning: " + part.describe()));
             writeSecrets(SecretFiles.withoutCompiling(imported), secrets);
             console.say("Fix these errors in the topology before you compile it.");
             return ExitCode.DIFFERENT;
         }
+        // A limit that rejects every client is reproduced, but is hardly intended.
+        checked.diagnostics().stream()
+                .filter(diagnostic -> diagnostic.code() == Code.TP117)
+                .forEach(diagnostic -> console.say("Warning: " + diagnostic.message()));
         var compiler = new ConfigCompiler(Resources.templates());
         SecretFiles secretFiles = SecretFiles.of(imported, servers, topology.backbone(), compiler);
         writeSecrets(secretFiles, secrets);
         List<ServerChange> changes =
                 new ImportComparison(compiler, Resources.reloads(), secretFiles).servers(servers, topology);
-        List<UnverifiedPart> unverified = input.unverifiedExcept(secretFiles.variables());
+        Access.Operator operator = topology.backbone().access().operator();
+        List<UnverifiedPart> unverified =
+                input.unverifiedExcept(secretFiles.variables(), operator == null ? null : operator.include());
         console.err()
                 .print(ImportText.render(
                         changes, unverified, servers, imported, secretFiles, secrets, console.messageScreen()));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The servers that were read, with what is unknown about them.
@@ -20,11 +21,16 @@ record ServerInput(List<ServerConf> servers, List<UnverifiedPart> unverified, Ma
         return new ServerInput(servers, List.of(), Map.of(), Set.of());
     }
 
-    /** Adds each unset variable to the unverified parts, unless the compiled configurations still refer to it. */
-    List<UnverifiedPart> unverifiedExcept(Set<String> keptVariables) {
+    /**
+     * Adds each unset variable to the unverified parts, unless the compiled configurations still refer to it.
+     *
+     * @param keptFile a file that the compiled configurations include as it is, or null
+     */
+    List<UnverifiedPart> unverifiedExcept(Set<String> keptVariables, @Nullable String keptFile) {
         var parts = new ArrayList<>(unverified);
         unsetVariables.forEach((name, location) -> {
-            if (!keptVariables.contains(name)) {
+            boolean isInKeptFile = keptFile != null && ("/" + location.file()).endsWith("/" + keptFile);
+            if (!keptVariables.contains(name) && !isInKeptFile) {
                 parts.add(new UnverifiedPart(
                         location.toString(),
                         Messages.format("the value of `%s` is unknown, and the topology cannot refer to it", "$" + name),

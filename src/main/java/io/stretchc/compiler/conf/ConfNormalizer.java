@@ -7,6 +7,7 @@ import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,8 +34,9 @@ public final class ConfNormalizer {
     /** The kind of a block, by {@code parentKind.name}; the name {@code *} matches any. */
     private static final Map<String, String> BLOCK_KINDS = parsePairs(PackagedText.readTable("release/blocks.txt"));
 
-    /** The default values of nats-server, by {@code kind.name}. */
-    private static final Map<String, String> DEFAULTS = parsePairs(PackagedText.readTable("release/defaults.txt"));
+    /** The values that mean the default to nats-server, by {@code kind.name}. */
+    private static final Map<String, Set<String>> DEFAULTS =
+            parseDefaults(PackagedText.readTable("release/defaults.txt"));
 
     private static final Pattern DURATION_SETTING = Pattern.compile(
             ".*(interval|deadline|duration|period|timeout|delay|wait|backoff|threshold|reconnect|expires)");
@@ -81,8 +83,8 @@ public final class ConfNormalizer {
             String name = SYNONYMS.getOrDefault(kind, Map.of())
                     .getOrDefault(lowerCase, KnownSettings.canonicalName(kind, lowerCase));
             Object normalized = normalizeValue(value, kind, name);
-            String defaultValue = DEFAULTS.get(kind + "." + name);
-            if (normalized != null && (defaultValue == null || !defaultValue.equals(normalized.toString()))) {
+            Set<String> defaults = DEFAULTS.get(kind + "." + name);
+            if (normalized != null && (defaults == null || !defaults.contains(normalized.toString()))) {
                 block.put(name, normalized, raw.location(written));
             }
         });
@@ -366,6 +368,16 @@ public final class ConfNormalizer {
             }
         }
         return names;
+    }
+
+    /** A setting may have several values, on one line or on several. */
+    private static Map<String, Set<String>> parseDefaults(String table) {
+        var defaults = new HashMap<String, Set<String>>();
+        for (String line : table.lines().toList()) {
+            List<String> words = List.of(line.strip().split("\\s+", -1));
+            defaults.computeIfAbsent(words.get(0), absent -> new HashSet<>()).addAll(words.subList(1, words.size()));
+        }
+        return defaults;
     }
 
     private static Map<String, String> parsePairs(String table) {

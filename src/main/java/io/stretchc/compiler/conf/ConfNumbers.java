@@ -66,11 +66,11 @@ public final class ConfNumbers {
         return nanos / NANOS_PER_SECOND;
     }
 
-    /** Returns null for a duration in days, which a topology allows but nats-server does not. */
+    /** Returns null for a duration in a unit such as days, which a topology allows but nats-server does not. */
     private static @Nullable Double parseNanos(String text) {
-        return text.contains("d")
-                ? null
-                : Age.parse(text).map(a -> a.nanoseconds().doubleValue()).orElse(null);
+        return Age.parseServerSyntax(text)
+                .map(a -> a.nanoseconds().doubleValue())
+                .orElse(null);
     }
 
     private static String formatDuration(long nanos) {

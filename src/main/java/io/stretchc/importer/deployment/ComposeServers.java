@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the servers among the services of a Compose project. */
@@ -99,11 +100,27 @@ record ComposeServers(ComposeProject project, ReadContext context) {
         ServerContainer container = service.container();
         String file = project.file();
         return container.toServer(
-                new DeployedServer.Identity(file, name, DeployedServer.Platform.HOST_OR_CONTAINER, container.version()),
+                new DeployedServer.Identity(
+                        file,
+                        name,
+                        DeployedServer.Platform.HOST_OR_CONTAINER,
+                        container.version(context),
+                        name.equals(service.name()) ? findHostNames(service) : List.of()),
                 new StartCommand(context, file, "service " + Messages.quote(service.name())),
                 readEnvironment(service.definition()),
                 new ComposeMounts(project, service.definition(), context),
                 service.definition().path("working_dir").asText());
+    }
+
+    /** A container in the network of its host, or of another container, has no name of its own. */
+    private static List<String> findHostNames(Service service) {
+        JsonNode definition = service.definition();
+        return Stream.of(
+                        service.name(),
+                        definition.path("container_name").asText(),
+                        definition.path("hostname").asText())
+                .filter(name -> name.matches("[\\w.-]+") && !definition.has("network_mode"))
+                .toList();
     }
 
     private ServerEnvironment readEnvironment(JsonNode service) throws ConfException {

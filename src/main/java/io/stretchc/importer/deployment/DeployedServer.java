@@ -6,6 +6,7 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,9 @@ public final class DeployedServer {
      *
      * @param name the name of the pod or service, which is used if the configuration has no {@code server_name}
      * @param version the nats-server version; null if the image does not reveal it
+     * @param hostNames the names by which the other containers can reach it
      */
-    public record Identity(String file, String name, Platform platform, @Nullable ServerVersion version) {}
+    public record Identity(String file, String name, Platform platform, @Nullable ServerVersion version, List<String> hostNames) {}
 
     private final Identity identity;
     private final ServerCommandLine commandLine;

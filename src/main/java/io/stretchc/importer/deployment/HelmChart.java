@@ -107,8 +107,14 @@ final class HelmChart {
         container.putArray("args").add("--config").add("/etc/nats-config/nats.conf");
         ArrayNode variables = container.putArray("env");
         variables.addObject().put("name", "POD_NAME").withObject("/valueFrom/fieldRef").put("fieldPath", "metadata.name");
-        String prefix = ChartValues.print(values.at("/config/serverNamePrefix"));
-        variables.addObject().put("name", "SERVER_NAME").put("value", prefix + "$(POD_NAME)");
+        JsonNode prefix = values.at("/config/serverNamePrefix");
+        if (!prefix.isTextual()) {
+            context.addUnverified(
+                    release.file(),
+                    "`config.serverNamePrefix` is not a string, so the chart puts an error text into the server names",
+                    "Write the value in quotes.");
+        }
+        variables.addObject().put("name", "SERVER_NAME").put("value", prefix.asText("") + "$(POD_NAME)");
         var sorted = new TreeMap<String, JsonNode>();
         section.path("env").forEachEntry(sorted::put);
         sorted.forEach((name, value) -> {

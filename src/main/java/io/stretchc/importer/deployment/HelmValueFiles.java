@@ -8,6 +8,7 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -185,9 +186,13 @@ final class HelmValueFiles {
      */
     private List<List<Layer>> separateReleases(List<Layer> layers) throws ConfException {
         var identities = new LinkedHashMap<Layer, String>();
+        var paths = new LinkedHashSet<String>();
+        for (Layer layer : layers) {
+            paths.addAll(findValues(layer.file(), layer.document(), "", 0).keySet());
+        }
         boolean laterEnablesCluster = false;
         for (Layer layer : layers) {
-            for (JsonNode values : findValues(layer.file(), layer.document(), "", 0).values()) {
+            for (JsonNode values : paths.stream().map(layer.document()::at).toList()) {
                 String identity = IDENTITY.stream().map(path -> values.at(path).asText("")).collect(Collectors.joining());
                 if (!identity.isEmpty()) {
                     laterEnablesCluster |= !identities.isEmpty() && values.at("/config/cluster/enabled").asBoolean();

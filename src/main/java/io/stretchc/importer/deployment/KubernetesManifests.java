@@ -112,8 +112,11 @@ final class KubernetesManifests {
                 expand(written.entrypoint(), environment),
                 expand(written.command(), environment));
         var volumes = new PodVolumes(pod.workload(), definition, data);
+        String service = pod.workload().manifest().at("/spec/serviceName").asText();
+        List<String> hostNames = service.isEmpty() ? List.of() : List.of(pod.name() + "." + service);
         return container.toServer(
-                new DeployedServer.Identity(file, pod.name(), DeployedServer.Platform.KUBERNETES, container.version()),
+                new DeployedServer.Identity(
+                        file, pod.name(), DeployedServer.Platform.KUBERNETES, container.version(context), hostNames),
                 new StartCommand(context, file, subject),
                 environment.variables(),
                 volumes,
@@ -142,7 +145,7 @@ final class KubernetesManifests {
                     var environment = new ServerEnvironment();
                     environment.addUnknownSource();
                     servers.add(new DeployedServer(
-                            new DeployedServer.Identity(configMap.file(), key, DeployedServer.Platform.KUBERNETES, null),
+                            new DeployedServer.Identity(configMap.file(), key, DeployedServer.Platform.KUBERNETES, null, List.of()),
                             ServerCommandLine.EMPTY,
                             environment,
                             path -> configMap.content(FilePaths.nameOf(path)),

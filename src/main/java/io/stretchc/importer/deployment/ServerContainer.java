@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,7 +28,7 @@ record ServerContainer(
         @Nullable List<String> entrypoint,
         @Nullable List<String> command) {
     private static final Pattern SERVER_IMAGE = Pattern.compile("(?:.*/)?nats(?:-server)?(?::[^/]*|@.*)?");
-    private static final Pattern IMAGE_VERSION = Pattern.compile("[^@]*:v?(\\d+\\.\\d+\\.\\d+).*");
+    private static final Pattern IMAGE_VERSION = Pattern.compile("[^@]*:v?(?<minor>\\d+\\.\\d+)(?<patch>\\.\\d+)?.*");
     private static final Pattern SERVER_NAME = Pattern.compile("(?i)nats[-_]?(server|node|js)?[-_]?\\d*");
     private static final Pattern IMAGE_VARIABLE = Pattern.compile("(?i)NATS(_SERVER)?_IMAGE\\w*");
 
@@ -58,13 +60,22 @@ record ServerContainer(
                 || (hasNatsInName && arguments.configFile() != null && arguments.refusedArguments().isEmpty());
     }
 
-    /** Returns the version with which the tag of the image starts, or null. */
+    /** Returns the version with which the tag of the image starts, or null. For {@code 2.10}, it is the newest patch. */
     @Nullable
-    ServerVersion version() {
-        Matcher version = IMAGE_VERSION.matcher(image);
-        return SERVER_IMAGE.matcher(image).matches() && version.matches()
-                ? ServerVersion.parse(version.group(1)).orElse(null)
-                : null;
+    ServerVersion version(ReadContext context) {
+        Matcher tag = IMAGE_VERSION.matcher(image);
+        if (!SERVER_IMAGE.matcher(image).matches() || !tag.matches()) {
+            return null;
+        }
+        if (tag.group("patch") != null) {
+            return ServerVersion.parse(tag.group("minor") + tag.group("patch")).orElse(null);
+        }
+        Optional<ServerVersion> newest = KnownVersions.newestOfEachMinor().stream()
+                .filter(version -> (version.major() + "." + version.minor()).equals(tag.group("minor")))
+                .findFirst();
+        newest.ifPresent(version -> context.addNote(Messages.format(
+                "The image `%s` names no patch version, so %s is assumed.", UnknownText.display(image), version)));
+        return newest.orElse(null);
     }
 
     private List<String> words() {

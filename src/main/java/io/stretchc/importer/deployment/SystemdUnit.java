@@ -85,7 +85,7 @@ final class SystemdUnit {
         ServerCommandLine commandLine = start.parse(splitCommand(command, environment), environment);
         String configFile = commandLine.configFile();
         return new DeployedServer(
-                new DeployedServer.Identity(file, name, DeployedServer.Platform.HOST_OR_CONTAINER, null),
+                new DeployedServer.Identity(file, name, DeployedServer.Platform.HOST_OR_CONTAINER, null, List.of()),
                 commandLine,
                 environment,
                 path -> ServerFiles.readLocal(path, context),
