@@ -9,6 +9,7 @@ import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
 import io.stretchc.platform.text.Secrets;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Checks that no string of the topology contains a secret, or a character that a configuration cannot hold. It walks
@@ -28,7 +29,7 @@ final class TextRules {
         if (node instanceof Mapping mapping) {
             for (var entry : mapping.entries()) {
                 Path child = path.child(entry.key().text());
-                checkCharacters(entry.key().text(), child.key(), diagnostics);
+                checkCharacters(entry.key().text(), TextRules::isForbidden, child.key(), diagnostics);
                 walk(entry.value(), child, diagnostics);
             }
         } else if (node instanceof Sequence sequence) {
@@ -42,9 +43,7 @@ final class TextRules {
         boolean isFreeText = FREE_TEXT_KEYS.contains(path.segment())
                 || (path.parent() != null
                         && FREE_TEXT_KEYS.contains(path.parent().segment()));
-        if (!isFreeText) {
-            checkCharacters(text, path, diagnostics);
-        }
+        checkCharacters(text, isFreeText ? TextRules::isSurrogate : TextRules::isForbidden, path, diagnostics);
         if (Secrets.looksLikeSecret(text)) {
             diagnostics.add(Code.AC105, path, """
                     `%s` contains a plaintext secret.
@@ -69,13 +68,21 @@ final class TextRules {
         }
     }
 
-    private static void checkCharacters(String text, Path path, Diagnostics diagnostics) {
+    /** Half of a surrogate pair has no encoding in UTF-8, so no server could store it. */
+    private static boolean isSurrogate(int codePoint) {
+        return Character.getType(codePoint) == Character.SURROGATE;
+    }
+
+    private static boolean isForbidden(int codePoint) {
+        return Character.isISOControl(codePoint) || isSurrogate(codePoint) || codePoint == 0xFFFE || codePoint == 0xFFFF;
+    }
+
+    private static void checkCharacters(String text, IntPredicate isInvalid, Path path, Diagnostics diagnostics) {
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             int codePoint = text.codePointAt(i);
-            boolean isSurrogate = Character.getType(codePoint) == Character.SURROGATE;
-            if (Character.isISOControl(codePoint) || isSurrogate || codePoint == 0xFFFE || codePoint == 0xFFFF) {
+            if (isInvalid.test(codePoint)) {
                 String description =
-                        (isSurrogate ? "unpaired surrogate" : "control character") + " U+%04X".formatted(codePoint);
+                        (isSurrogate(codePoint) ? "unpaired surrogate" : "control character") + " U+%04X".formatted(codePoint);
                 diagnostics.add(Code.TP109, path, """
                         `%s` contains the %s at position %s.
 

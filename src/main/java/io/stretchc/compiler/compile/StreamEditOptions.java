@@ -2,6 +2,7 @@ package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +41,16 @@ public final class StreamEditOptions {
             case "max_consumers" -> List.of(option + Math.max(0, value.asLong()));
             case "max_age" -> List.of(option + duration(value));
             case "duplicate_window" -> List.of("--dupe-window=" + duration(value));
-            case "compression", "discard", "retention", "description" ->
-                value.isTextual() ? List.of(option + value.asText()) : List.of();
+            case "compression", "discard", "retention" -> value.isTextual() ? List.of(option + value.asText()) : List.of();
+            case "description" -> isPassable(value.asText("")) ? List.of(option + value.asText()) : List.of();
             case "subjects" -> subjects(JsonText.texts(value));
             default -> List.of();
         };
+    }
+
+    /** The CLI ignores an empty text, and a command line cannot show a line break or another control character. */
+    private static boolean isPassable(String text) {
+        return !text.isEmpty() && text.codePoints().noneMatch(Messages::isControlCharacter);
     }
 
     private static List<String> flag(String name, JsonNode value) {

@@ -216,14 +216,19 @@ public final class Messages {
 
     /** Returns a JSON string literal that also escapes the characters that a terminal would interpret. */
     public static String quoteAsJson(String text) {
-        var quoted = new StringBuilder("\"");
-        JsonText.escape(text).codePoints().forEach(c -> {
+        return '"' + escapeControlsInJson(JsonText.escape(text)) + '"';
+    }
+
+    /** Escapes the characters that a terminal would interpret in one line of JSON, which keeps its meaning. */
+    public static String escapeControlsInJson(String json) {
+        var escaped = new StringBuilder();
+        json.codePoints().forEach(c -> {
             if (isControlCharacter(c) && Character.isBmpCodePoint(c)) {
-                quoted.append("\\u%04X".formatted(c));
+                escaped.append("\\u%04X".formatted(c));
             } else {
-                quoted.appendCodePoint(c);
+                escaped.appendCodePoint(c);
             }
         });
-        return quoted.append('"').toString();
+        return escaped.toString();
     }
 }

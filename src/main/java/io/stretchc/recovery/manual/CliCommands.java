@@ -1,6 +1,7 @@
 package io.stretchc.recovery.manual;
 
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ public final class CliCommands {
     /** Formats a {@code nats stream} command for the owner of an account, who runs it in their own context. */
     public static String forOwner(String subcommand, List<String> options, String stream, String... operands) {
         var words = new ArrayList<>(options);
-        if (stream.startsWith("-")) {
+        if (needsSeparator(stream)) {
             words.add("--");
         }
         words.add(stream);
@@ -63,7 +64,7 @@ public final class CliCommands {
 
     /** Formats a request in the system account. */
     public String systemRequest(String subject, String payload) {
-        return inSystemAccount(requestCommand(subject, payload), subject, payload);
+        return inSystemAccount(requestCommand(subject, payload), subject, Messages.escapeControlsInJson(payload));
     }
 
     /** {@code nats request} expands Go templates in the subject and the body unless it is told not to. */
@@ -73,8 +74,13 @@ public final class CliCommands {
 
     /** Formats a {@code nats stream} command. An operand that looks like an option is preceded by two dashes. */
     public String inAccount(String account, String subcommand, List<String> options, String operand) {
-        String separator = operand.startsWith("-") ? " -- " : " ";
+        String separator = needsSeparator(operand) ? " -- " : " ";
         return format("nats stream " + subcommand, options, account) + separator + ShellWord.quote(operand);
+    }
+
+    /** The CLI takes a word that starts with a dash for an option, and one with {@code @} for a file of arguments. */
+    private static boolean needsSeparator(String operand) {
+        return operand.startsWith("-") || operand.startsWith("@");
     }
 
     /** Servers accept a peer id instead of a name from 2.12.6 on. */
@@ -87,7 +93,7 @@ public final class CliCommands {
     public String createStream(StreamId stream, String config) {
         String subject = "$JS.API.STREAM.CREATE." + stream.name();
         return "nats " + requestCommand(subject, config) + " "
-                + ShellWord.joinQuoted(contextOption(stream.account()), subject, config);
+                + ShellWord.joinQuoted(contextOption(stream.account()), subject, Messages.escapeControlsInJson(config));
     }
 
     public static List<String> tagOptions(List<String> tags) {

@@ -11,7 +11,7 @@ import java.util.List;
  * @param instructions the result to expect from the commands or, if there are none, what the operator has to do
  */
 public record ByHand(
-        @JsonProperty("commands") @Stored(mayBeEmpty = true, pattern = "nats( .*)?")
+        @JsonProperty("commands") @Stored(mayBeEmpty = true, pattern = "nats( [^\\n\\r]*)?")
         List<String> commands,
 
         @JsonProperty("expect") @Stored(mayBeEmpty = true) String instructions) {

@@ -38,7 +38,9 @@ public record Step(
         @JsonProperty("previous_value") @Stored(optional = true) @Nullable
         String previousValue) {
     public Step {
-        if (byHand.commands().size() != action.commands().size()) {
+        // Which changes of a stream have a command depends on the version of stretchc that made the plan.
+        int count = byHand.commands().size();
+        if (action instanceof StreamAction.EditStream ? count > 1 : count != action.commands().size()) {
             throw new IllegalArgumentException("a step lacks the commands for doing it by hand");
         }
     }
