@@ -12,11 +12,13 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -179,6 +181,21 @@ final class ChangeWarnings {
                 .anyMatch(server -> server.cluster().equals(cluster.name()) && server.changesSetting("cluster.authorization"));
         return isSwitched && cluster.routes().size() < cluster.servers().size()
                 ? Optional.of(new Warning(new WarningCause.RouteAuthorizationWithSeeds()))
+                : Optional.empty();
+    }
+
+    /** Warns if all hosts get a new value for the route password. On some only, that repairs a server's copy of it. */
+    static Optional<Warning> routePasswordWarning(List<ServerChange> servers, ClusterModel cluster) {
+        Set<ServerName> affected = new HashSet<>();
+        for (ServerChange server : servers) {
+            cluster.server(server.name())
+                    .flatMap(RouteAuthorization::findPasswordVariable)
+                    .map(SettingChange::nameOfVariable)
+                    .filter(name -> server.changesSetting(name) && !server.changesSetting("cluster.authorization"))
+                    .ifPresent(name -> affected.add(server.name()));
+        }
+        return affected.size() > 1 && affected.size() == cluster.servers().size()
+                ? Optional.of(new Warning(new WarningCause.RouteCredentialsChanged()))
                 : Optional.empty();
     }
 

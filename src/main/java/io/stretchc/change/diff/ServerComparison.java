@@ -16,6 +16,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ReloadTable;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ final class ServerComparison {
     private final ReloadTable reloads;
     private final ClusterModel before;
     private final ClusterModel after;
+    private final BiFunction<ConfBlock, ConfBlock, List<SettingChange>> differences;
     /** The changed settings of the accounts. */
     final List<ClassifiedChange> accountChanges;
 
@@ -40,7 +43,25 @@ final class ServerComparison {
     /** The environment variables that the accounts use, before or after the change. */
     private final SortedSet<String> accountVariables;
 
-    ServerComparison(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
+    /** Compares what the configurations mean to nats-server. */
+    static ServerComparison byMeaning(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
+        return new ServerComparison(compiler, reloads, before, after, SettingChanges::betweenMeanings);
+    }
+
+    /**
+     * Finds what running servers must take. If they report a digest of their configuration, that includes another
+     * spelling of the same value: without it, the digest would later look like an unknown change.
+     */
+    static ServerComparison forRollout(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
+        ServerVersion version = after.version();
+        return version == null || ServerFact.CONFIG_DIGEST.isTrueFor(version)
+                ? new ServerComparison(compiler, reloads, before, after, SettingChanges::between)
+                : byMeaning(compiler, reloads, before, after);
+    }
+
+    private ServerComparison(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after,
+            BiFunction<ConfBlock, ConfBlock, List<SettingChange>> differences) {
+        this.differences = differences;
         this.compiler = compiler;
         this.reloads = reloads;
         this.before = before;
@@ -48,7 +69,7 @@ final class ServerComparison {
         ConfBlock old = SettingChanges.read(compiler.accounts(before).text(), "");
         ConfBlock now = SettingChanges.read(compiler.accounts(after).text(), "");
         this.accountChanges = new ArrayList<>(
-                ClassifiedChange.classifyAll(SettingChanges.between(old, now), reloads, before.version()));
+                ClassifiedChange.classifyAll(differences.apply(old, now), reloads, before.version()));
         accountChanges.addAll(newVariables(now, SettingChanges.environmentVariables(old)));
         permissionChanges = PermissionComparison.between(old, now);
         accountVariables = SettingChanges.environmentVariables(old);
@@ -99,8 +120,24 @@ final class ServerComparison {
         Map<String, String> now = standbyConfigurations(after);
         return (int) Stream.concat(old.keySet().stream(), now.keySet().stream())
                 .distinct()
-                .filter(path -> !Objects.equals(old.get(path), now.get(path)))
+                .filter(path -> isChanged(old.get(path), now.get(path)))
                 .count();
+    }
+
+    private boolean isChanged(@Nullable String oldText, @Nullable String text) {
+        if (oldText == null || text == null) {
+            return true;
+        }
+        if (oldText.equals(text)) {
+            return false;
+        }
+        // The comments say on which host a standby server runs.
+        return !comments(oldText).equals(comments(text))
+                || !differences.apply(SettingChanges.read(oldText, ""), SettingChanges.read(text, "")).isEmpty();
+    }
+
+    private static List<String> comments(String text) {
+        return text.lines().filter(line -> line.strip().startsWith("#")).toList();
     }
 
     private Map<String, String> standbyConfigurations(ClusterModel cluster) {
@@ -120,7 +157,7 @@ final class ServerComparison {
             ConfBlock old = SettingChanges.read(oldText, "");
             ConfBlock now = SettingChanges.read(text, "");
             settings.addAll(ClassifiedChange.classifyAll(
-                    SettingChanges.between(
+                    differences.apply(
                             ConfComparison.withRouteAddresses(old, before),
                             ConfComparison.withRouteAddresses(now, after)),
                     reloads,

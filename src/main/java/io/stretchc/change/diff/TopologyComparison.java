@@ -47,7 +47,7 @@ public record TopologyComparison(
                         .forEach(s -> servers.add(ServerChange.membershipChange(s.name(), cluster.name(), Effect.NEW)));
                 continue;
             }
-            var comparison = new ServerComparison(compiler, reloads, old, cluster);
+            var comparison = ServerComparison.byMeaning(compiler, reloads, old, cluster);
             servers.addAll(comparison.servers());
             changedStandbys += comparison.countChangedStandbys();
             List<ServerChange.ClassifiedChange> settings = comparison.accountChanges;
@@ -90,7 +90,7 @@ public record TopologyComparison(
 
     /** Compares the servers of the backbone only. */
     public List<ServerChange> servers(ResolvedTopology before, ResolvedTopology after) {
-        return new ServerComparison(compiler, reloads, before.backbone(), after.backbone()).servers();
+        return ServerComparison.forRollout(compiler, reloads, before.backbone(), after.backbone()).servers();
     }
 
     /** Compares the configurations that regular servers run with a topology. */
@@ -100,7 +100,7 @@ public record TopologyComparison(
 
     /** Compares the accounts of the backbone only. */
     public TopologyDiff.Accounts accounts(ResolvedTopology before, ResolvedTopology after) {
-        var comparison = new ServerComparison(compiler, reloads, before.backbone(), after.backbone());
+        var comparison = ServerComparison.forRollout(compiler, reloads, before.backbone(), after.backbone());
         return new TopologyDiff.Accounts(
                 after.backbone().name(), comparison.accountChanges, comparison.permissionChanges);
     }
@@ -111,7 +111,7 @@ public record TopologyComparison(
         for (ClusterModel cluster : after.leafClusters()) {
             ClusterModel old = findLeafCluster(before, cluster.name());
             if (old != null) {
-                new ServerComparison(compiler, reloads, old, cluster)
+                ServerComparison.byMeaning(compiler, reloads, old, cluster)
                         .servers().stream()
                                 .filter(s -> s.effect() != Effect.NONE)
                                 .forEach(s -> changed.add(s.name()));
@@ -122,9 +122,10 @@ public record TopologyComparison(
 
     /** Returns why servers cannot take these changes one at a time; empty if they can. */
     public static List<String> findRolloutObstacles(List<ServerChange> servers, ClusterModel after) {
-        return Stream.concat(rolloutWarnings(servers).stream(), ChangeWarnings.seedRouteWarning(servers, after).stream())
-                .map(Warning::text)
-                .toList();
+        var warnings = new ArrayList<>(rolloutWarnings(servers));
+        ChangeWarnings.seedRouteWarning(servers, after).ifPresent(warnings::add);
+        ChangeWarnings.routePasswordWarning(servers, after).ifPresent(warnings::add);
+        return warnings.stream().map(Warning::text).toList();
     }
 
     /** Returns the warnings about the changes that servers cannot take one at a time. */

@@ -31,6 +31,11 @@ public record SettingChange(
         return new SettingChange(name, name, How.CHANGED, before, after);
     }
 
+    /** Returns the name under which a new value of an environment variable is listed. */
+    public static String nameOfVariable(String variable) {
+        return "variable " + variable;
+    }
+
     /** Like {@link #changed}, for a setting that is not a list: an empty value means that it is not set. */
     public static SettingChange ofValue(String name, String before, String after) {
         if (before.isEmpty()) {

@@ -4,16 +4,20 @@ import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.platform.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +62,34 @@ public final class SettingChanges {
         var comparison = new SettingChanges();
         comparison.compareBlocks(before, after, "", "");
         return comparison.changes;
+    }
+
+    /**
+     * Returns the differences without those that mean the same to nats-server, such as a synonym, another unit or an
+     * explicit default. The remaining ones keep the names and values that the configurations have.
+     */
+    public static List<SettingChange> betweenMeanings(ConfBlock before, ConfBlock after) {
+        List<SettingChange> written = between(before, after);
+        if (written.isEmpty()) {
+            return written;
+        }
+        List<SettingChange> meant = between(ConfNormalizer.normalize(before), ConfNormalizer.normalize(after));
+        Predicate<SettingChange> isWritten = overlapsAnyOf(written);
+        // Normalizing may rename a setting, and then it is unclear which written change stands for it.
+        return meant.stream().allMatch(isWritten)
+                ? written.stream().filter(overlapsAnyOf(meant)).toList()
+                : written;
+    }
+
+    /** Returns a test for whether a change is of one of these settings, of a part of one, or of a block around one. */
+    private static Predicate<SettingChange> overlapsAnyOf(List<SettingChange> changes) {
+        Set<String> names = changes.stream().map(SettingChange::name).collect(Collectors.toSet());
+        Set<String> blocks = names.stream().flatMap(SettingChanges::withEnclosingBlocks).collect(Collectors.toSet());
+        return change -> blocks.contains(change.name()) || withEnclosingBlocks(change.name()).anyMatch(names::contains);
+    }
+
+    private static Stream<String> withEnclosingBlocks(String name) {
+        return Stream.iterate(name, part -> !part.isEmpty(), part -> part.substring(0, Math.max(0, part.lastIndexOf('.'))));
     }
 
     private void compareBlocks(Map<?, ?> before, Map<?, ?> after, String name, String kind) {

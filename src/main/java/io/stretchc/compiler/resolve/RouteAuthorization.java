@@ -52,6 +52,14 @@ public final class RouteAuthorization {
         return addresses.stream().map(r -> "nats://USER:PASSWORD@" + r).collect(Collectors.joining(", ", "[", "]"));
     }
 
+    /** Returns the environment variable with the route password; empty if there is none. */
+    public static Optional<String> findPasswordVariable(ServerModel server) {
+        Setting.Block authorization = of(server);
+        return authorization != null && authorization.get("password") instanceof Setting.Variable password
+                ? Optional.of(password.name())
+                : Optional.empty();
+    }
+
     /** Returns the environment variable with the route URLs, or null unless the route password is a variable. */
     public static @Nullable String routesVariable(ServerModel server) {
         return variable(of(server), "ROUTES");

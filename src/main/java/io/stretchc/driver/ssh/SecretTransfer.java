@@ -1,5 +1,6 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ record SecretTransfer(Kind kind, String name, SecretContent secret, boolean repl
 
     /** Returns the name under which a plan lists the replacement. */
     String settingName() {
-        return (kind == Kind.VARIABLE ? "variable " : "file ") + name;
+        return kind == Kind.VARIABLE ? SettingChange.nameOfVariable(name) : "file " + name;
     }
 
     /** A server reads files again at a reload, but its environment only when it starts. */

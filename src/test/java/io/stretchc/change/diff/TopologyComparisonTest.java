@@ -20,6 +20,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.diag.Code;
@@ -521,5 +522,19 @@ class TopologyComparisonTest {
 
         assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(open, closed), closed.backbone())).hasSize(obstacles);
         assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(closed, open), open.backbone())).hasSize(obstacles);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "6, 1"})
+    void newValueOfTheRoutePasswordCannotBeRolledOutToAllServers(int servers, int obstacles) {
+        ClusterModel cluster = Topologies.resolve(Topologies.STRETCH.replace(
+                "  domain: hub\n", "  domain: hub\n  routes: { authorization: { user: r, password: { env: P } } }\n")).backbone();
+        var secret = ServerChange.ClassifiedChange.ofSecret(SettingChange.nameOfVariable("P"), /* needsRestart= */ true);
+        List<ServerChange> changes = cluster.servers().stream()
+                .limit(servers)
+                .map(server -> ServerChange.ofSettings(server.name(), cluster.name(), List.of(secret), List.of()))
+                .toList();
+
+        assertThat(TopologyComparison.findRolloutObstacles(changes, cluster)).hasSize(obstacles);
     }
 }
