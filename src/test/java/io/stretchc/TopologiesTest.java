@@ -8,6 +8,6 @@ import org.junit.jupiter.api.Test;
 class TopologiesTest {
     @Test
     void sharedSampleTopologyIsValid() {
-        assertThat(Topologies.codes(Topologies.STRETCH)).containsOnly(Code.NW201, Code.PL116, Code.QM101);
+        assertThat(Topologies.codes(Topologies.STRETCH)).containsOnly(Code.NW201, Code.NW206, Code.PL116, Code.QM101);
     }
 }

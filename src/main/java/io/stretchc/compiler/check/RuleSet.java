@@ -28,6 +28,7 @@ public final class RuleSet {
             ExtraRules::check,
             new RouteSettingRules(),
             new TlsRules(),
+            new ExposureRules(),
             new QuorumRules(),
             new RouteRules(),
             new PlacementRules(),

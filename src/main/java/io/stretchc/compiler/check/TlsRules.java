@@ -11,9 +11,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Topology;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Checks that connections between sites are encrypted, and that passwords and monitoring are not exposed. */
+/** Checks that connections between sites are encrypted, and that monitoring is not exposed. */
 final class TlsRules implements Rule {
     /** Matches IPv4 and IPv6 addresses. */
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
@@ -39,7 +38,7 @@ final class TlsRules implements Rule {
 
                     Add `tls.gateway`.""", subject);
         }
-        topology.clusters().forEach(c -> checkExposure(c, source.lifecycle(), diagnostics));
+        topology.clusters().forEach(c -> checkMonitoring(c, source.lifecycle(), diagnostics));
         topology.clusters().forEach(c -> checkRoutesAreAdvertised(c, diagnostics));
         for (ClusterModel leaf : topology.leafClusters()) {
             leaf.path()
@@ -49,30 +48,12 @@ final class TlsRules implements Rule {
         }
     }
 
-    /**
-     * Reports exposed passwords and monitoring pages, if the other TLS settings of the cluster show that its network is
-     * not trusted. Servers on a loopback address need no protection.
-     */
-    private static void checkExposure(ClusterModel cluster, Lifecycle lifecycle, Diagnostics diagnostics) {
+    /** Reports exposed monitoring pages, if TLS for clients shows that the network is not trusted. */
+    private static void checkMonitoring(ClusterModel cluster, Lifecycle lifecycle, Diagnostics diagnostics) {
         List<ServerModel> networkServers = cluster.servers().stream()
                 .filter(server -> !Machines.isLoopback(server.host()))
                 .toList();
-        List<String> users = cluster.access().accounts().stream()
-                .flatMap(a -> a.users().stream())
-                .filter(u -> u.password() != null)
-                .flatMap(u -> Stream.ofNullable(u.user()))
-                .toList();
         boolean clientTls = cluster.tls().forKind("client") != null;
-        if (!networkServers.isEmpty()
-                && !users.isEmpty()
-                && !clientTls
-                && !cluster.tls().blocks().isEmpty()) {
-            diagnostics.add(Code.NW202, cluster.settingsPath().child("accounts"), """
-                    Client connections are not encrypted, so %s [sends its password|send their passwords] in
-                    plaintext.
-
-                    Add `tls.client`, or use nkeys, which never send the secret.""", users);
-        }
         String remedy = lifecycle.kind() == Lifecycle.Kind.KUBERNETES
                 ? "Restrict the port with a NetworkPolicy. The chart's probes need it to stay open"
                 : "Set `monitor_listen` to an address that only your monitoring system can reach, such as `127.0.0.1`";

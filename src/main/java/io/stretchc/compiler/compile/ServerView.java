@@ -2,12 +2,14 @@ package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Limits;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.TlsBlock;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,13 +55,15 @@ final class ServerView {
         values.put("role", server.role().title());
         values.put("site", Objects.toString(server.declaredSite(), ""));
         values.put("host", server.host());
+        Optional<ServerModel> original = server.role() == Role.STAND_IN ? cluster.server(server.name()) : Optional.empty();
+        put(values, "original", original.map(model -> "site " + model.declaredSite() + ", on host " + model.host()).orElse(null));
         values.put("tags", ConfText.quoted(server.tags()));
         put(values, "accounts", server.site() == null ? null : accountsBySite.get(server.site()));
         putQuoted(values, "listen", new HostPort(server.listen(), server.ports().client()).toString());
         putQuoted(values, "advertise", advertisedAddress(server, server.ports().client()));
         put(values, "monitor", monitorSetting(server));
         putQuoted(values, "base_path", server.monitoring().basePath());
-        putLimits(values, server.limits());
+        putLimits(values, server);
         put(values, "tls", tlsValues(cluster.tls().forKind("client"), server, ClientVerification.AS_DECLARED));
         values.put("clustered", cluster.hasRoutePort());
         putQuoted(values, "cluster", cluster.name());
@@ -100,10 +105,14 @@ final class ServerView {
         return values;
     }
 
-    private static void putLimits(Map<String, Object> values, Limits limits) {
+    private void putLimits(Map<String, Object> values, ServerModel server) {
+        Limits limits = server.limits();
         putBytes(values, "max_memory_store", limits.maxMemoryStore());
         putBytes(values, "max_file_store", limits.maxFileStore());
-        put(values, "max_connections", Objects.toString(limits.maxConnections(), ""));
+        // Where 0 selects the default, a server reports that default, which would look like drift.
+        ServerVersion version = cluster.version();
+        boolean isDefault = Objects.equals(limits.maxConnections(), 0) && version != null && !server.rejectsAllClientsOn(version);
+        put(values, "max_connections", isDefault ? null : Objects.toString(limits.maxConnections(), ""));
         putBytes(values, "max_payload", limits.maxPayload());
         putBytes(values, "max_pending", limits.maxPending());
     }
@@ -164,13 +173,10 @@ final class ServerView {
      */
     private static String listenAddress(ServerModel server, String block, int port) {
         Setting.Block extraBlock = server.extra().block(block);
-        String host = extraBlock.get("host") instanceof Setting.Text text
-                ? server.expandPlaceholders(text.value())
-                : server.listen();
         int listenPort = block.equals("cluster") && extraBlock.get("port") instanceof Setting.Literal literal
                 ? Integer.parseInt(literal.value())
                 : port;
-        return new HostPort(host, listenPort).toString();
+        return new HostPort(server.listenHostOf(block), listenPort).toString();
     }
 
     /** Returns the line that enables monitoring, or null if the server has no monitoring port. */

@@ -94,6 +94,11 @@ public record ServerModel(
         return maxConnections != null && maxConnections < 1 && ServerFact.NO_CONNECTIONS_BELOW_ONE.isTrueFor(version);
     }
 
+    /** Returns the address on which a block such as {@code cluster} listens: its extra host, or that of the server. */
+    public String listenHostOf(String block) {
+        return extra.block(block).get("host") instanceof Setting.Text text ? expandPlaceholders(text.value()) : listen;
+    }
+
     public HostPort clientAddress() {
         return new HostPort(host, ports.client());
     }

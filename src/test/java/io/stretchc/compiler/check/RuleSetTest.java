@@ -14,7 +14,7 @@ class RuleSetTest {
     void acceptedFindingsAreSeparatedFromReportedOnes() {
         RuleSet.Result result = check(Topologies.STRETCH);
 
-        assertThat(result.diagnostics()).isEmpty();
+        assertThat(result.diagnostics()).extracting(Diagnostic::code).containsExactly(Code.NW206);
         assertThat(result.accepted()).extracting(Diagnostic::code).contains(Code.NW201, Code.QM101);
     }
 
@@ -33,7 +33,7 @@ class RuleSetTest {
                 "  - { code: QM101, reason: Two sites of three. }\n",
                 "  - code: QM101\n    reason: |\n      Two sites of three.\n      A third is planned.\n");
 
-        assertThat(check(yaml).diagnostics()).isEmpty();
+        assertThat(check(yaml).diagnostics()).isEqualTo(check(Topologies.STRETCH).diagnostics());
     }
 
     @ParameterizedTest

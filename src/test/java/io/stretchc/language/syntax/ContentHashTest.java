@@ -115,7 +115,7 @@ class ContentHashTest {
         "cross-region.yaml, sha256:68b400b29684685d7d7753693b1f4aca17862eb40d16cfc18dadbd059edb43d2",
         "leaf.yaml, sha256:f1fb61278e2e17f21ff0ccdfb70f3dc21a60d7b5520bc7652939523092d750f1",
         "production.yaml, sha256:8ef8f3531e360b0f0d20e3b78a36afd9fc29844d2063862416acde1aae4d532f",
-        "stretch.yaml, sha256:132027696a9fcb055624f965676b418595f4e883e1f2af54f808b84623ceb86c",
+        "stretch.yaml, sha256:0bc9dfe2f4e83b4fc4d45c45afad729f58d614d23825bf67009a508d56ef9bc9",
         "three-site.yaml, sha256:d4ba04cb12f5f9c7352160b80853a38dfde32811f2f9f4c2792edf894ea21b9a"
     })
     void hashOfAPublishedTopologyIsStable(String file, String hash) throws IOException {
