@@ -206,6 +206,38 @@ class ImportMeaningTest {
     }
 
     @Test
+    void standaloneServerIsLeftOutOnlyOnRequest() throws IOException {
+        write("n1.conf", ROUTES);
+        write("n2.conf", ROUTES);
+        write("edge.conf", "server_name: edge");
+
+        assertReported(run("import", path("in")), "edge");
+        assertEquivalent(run("import", path("in"), "--cluster", "C"));
+    }
+
+    @Test
+    void namedFileThatOthersIncludeIsNoServer() throws IOException {
+        assertEquivalent(run(
+                "import",
+                write("common.conf", ROUTES),
+                write("n1.conf", "include common.conf"),
+                write("n2.conf", "include common.conf")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            values.yaml  | config: { cluster: { enabled: true } }           | config: { jetstream: { enabled: true } }
+            values.yaml  | config: { cluster: { enabled: true } }           | fullnameOverride: prod
+            compose.yaml | services: { n1: { image: nats, command: -p 1 } } | services: { n1: { command: -js } }
+            """)
+    void fileInADirectoryThatMayOverrideAnotherIsReported(String name, String base, String override) throws IOException {
+        write(name, base);
+        write(name.replace(".", "-prod."), override);
+
+        assertReported(importAll(path("in")), "was not merged");
+    }
+
+    @Test
     void serviceNamesBecomeTheHosts() throws IOException {
         String service = "{ image: nats, command: '-n %s --cluster_name C --cluster nats://0.0.0.0:6222 --routes nats://seed:6222' }";
         String file = write("compose.yaml", "services:\n  other: %s\n  seed: %s".formatted(service.formatted("B"), service.formatted("A")));

@@ -1,7 +1,6 @@
 package io.stretchc.application.importer;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.importer.deployment.Deployments.Origin;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
@@ -14,6 +13,7 @@ import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
 import io.stretchc.importer.deployment.DeployedServer;
 import io.stretchc.importer.deployment.Deployments;
+import io.stretchc.importer.deployment.Deployments.Origin;
 import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.importer.deployment.ShellVariables;
@@ -57,12 +57,15 @@ public final class ConfFiles {
 
     private long valueCount;
 
-    /**
-     * A configuration that was read.
-     *
-     * @param isCertain whether a server runs with it; otherwise it may be a fragment, or belong to another program
-     */
-    private record Candidate(ParsedServer server, boolean isCertain, boolean looksLikeServer) {}
+    /** What shows that a server runs with a configuration, which may also be a fragment or that of another program. */
+    private enum Evidence {
+        DEPLOYED,
+        NAMED_BY_USER,
+        TYPICAL_SETTINGS,
+        NONE
+    }
+
+    private record Candidate(ParsedServer server, Evidence evidence) {}
 
     private ConfFiles(Console console, ReleaseNaming naming) {
         this.console = console;
@@ -217,21 +220,21 @@ public final class ConfFiles {
                 ServerConf.of(file, conf).withDigest(ConfigDigest.of(conf, reader).orElse(null));
         // What a missing include would add is unknown.
         boolean looksLikeServer = ServerConf.isServerConfiguration(conf) || conf.containsKey("include");
+        Evidence ofContent = looksLikeServer ? Evidence.TYPICAL_SETTINGS : Evidence.NONE;
         candidates.add(new Candidate(
                 ParsedServer.of(server, reader, ConflictingSettings.find(conf)),
-                origin == Origin.NAMED_BY_USER,
-                looksLikeServer));
+                origin == Origin.NAMED_BY_USER ? Evidence.NAMED_BY_USER : ofContent));
     }
 
     private void readDeployedServers() throws ConfException {
         for (DeployedServer server : deployments.findServers()) {
-            candidates.add(new Candidate(parse(server), /* isCertain= */ true, /* looksLikeServer= */ true));
+            candidates.add(new Candidate(parse(server), Evidence.DEPLOYED));
         }
         for (DeployedServer server : deployments.findConfigurationsWithoutPods()) {
             try {
                 ParsedServer parsed = parse(server);
                 boolean hasOnlyDefaults = parsed.conf().settings().keySet().equals(Set.of("listen"));
-                candidates.add(new Candidate(parsed, /* isCertain= */ false, !hasOnlyDefaults));
+                candidates.add(new Candidate(parsed, hasOnlyDefaults ? Evidence.NONE : Evidence.TYPICAL_SETTINGS));
             } catch (ConfException e) {
                 skipUnparsable(server.configurationOrigin(), server.configurationText(), e);
             }
@@ -243,7 +246,7 @@ public final class ConfFiles {
         ConfBlock conf = reader.read(server.configurationOrigin(), server.configurationText());
         countValues(reader, server.configurationOrigin());
         List<ConflictingSettings.Conflict> conflicts = ConflictingSettings.find(conf);
-        server.applyCommandLine(conf);
+        server.applyCommandLine(conf, context);
         return ParsedServer.of(ServerConf.of(server, conf), reader, conflicts);
     }
 
@@ -254,11 +257,11 @@ public final class ConfFiles {
 
     /** Returns the configurations that servers run with, without included files and unused fragments. */
     private List<ParsedServer> dropFragments() {
-        candidates.removeIf(c -> !c.isCertain() && files.isReferenced(c.server().conf().file()));
+        candidates.removeIf(this::isIncludedFragment);
         var servers = new ArrayList<ParsedServer>();
         for (Candidate candidate : candidates) {
             // The only file counts even without an address, since nats-server has defaults.
-            if (candidates.size() == 1 || candidate.isCertain() || candidate.looksLikeServer()) {
+            if (candidates.size() == 1 || candidate.evidence() != Evidence.NONE) {
                 servers.add(candidate.server());
             } else {
                 console.say("Skipped " + candidate.server().conf().file()
@@ -266,6 +269,14 @@ public final class ConfFiles {
             }
         }
         return servers;
+    }
+
+    /** A file that the user names, and that names its server, is a server even if another file includes it. */
+    private boolean isIncludedFragment(Candidate candidate) {
+        ServerConf conf = candidate.server().conf();
+        boolean isServer = candidate.evidence() == Evidence.DEPLOYED
+                || (candidate.evidence() == Evidence.NAMED_BY_USER && conf.hasExplicitName());
+        return !isServer && files.isReferenced(conf.file());
     }
 
     private ServerInput select(List<ParsedServer> parsed, @Nullable String cluster) throws ConfException {
@@ -277,6 +288,9 @@ public final class ConfFiles {
             ClusterFilter.rejectDuplicateNames(chosen);
         }
         reportShellVariables();
+        if (cluster == null && chosen.size() < all.size()) {
+            reportStandaloneServers(all);
+        }
         Set<String> chosenFiles = chosen.stream().map(ServerConf::file).collect(Collectors.toSet());
         var unverified = new LinkedHashSet<>(context.unverified());
         var unset = new TreeMap<String, Location>();
@@ -288,6 +302,16 @@ public final class ConfFiles {
             }
         }
         return new ServerInput(chosen, List.copyOf(unverified), unset, context.usedShellVariables());
+    }
+
+    /** Without a choice by the user, nothing shows that the other servers are unwanted. */
+    private void reportStandaloneServers(List<ServerConf> all) {
+        all.stream()
+                .filter(server -> !server.isClustered())
+                .forEach(server -> context.addUnverified(
+                        server.file(),
+                        Messages.format("server `%s` belongs to no cluster, and was left out", server.name()),
+                        "Import it separately, and select the cluster with `--cluster`."));
     }
 
     private void reportShellVariables() {

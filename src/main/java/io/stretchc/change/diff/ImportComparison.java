@@ -7,6 +7,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
@@ -75,7 +76,8 @@ public final class ImportComparison {
     private static List<SettingChange> compare(
             ServerConf server, ServerModel model, ConfBlock compiled, ConfComparison.RouteMatch routes) {
         ConfBlock before = ConfComparison.withIncludeCollapsed(server.settings(), compiled);
-        if (!server.hasExplicitName()) {
+        Object name = before.get("server_name");
+        if (name == null || name instanceof UnresolvedVariable) { // The reader reports an unknown name.
             before = before.with("server_name", server.name());
         }
         ConfBlock after = withoutRouteCredentials(compiled);
@@ -126,7 +128,7 @@ public final class ImportComparison {
     }
 
     private @Nullable String findFile(String path, String accounts) {
-        String name = path.substring(path.lastIndexOf("../") + 1).replaceFirst("^\\./", "");
+        String name = path.replaceFirst(".*\\.\\./", ""); // relative to accounts.conf
         return name.equals("accounts.conf") ? accounts : secrets.contentByFile().get(name);
     }
 

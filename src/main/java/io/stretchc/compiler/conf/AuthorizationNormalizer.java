@@ -14,8 +14,11 @@ final class AuthorizationNormalizer {
     private AuthorizationNormalizer() {}
 
     /** Drops the authorization timeout of a listener if nats-server would use the same one without it. */
-    static void dropDefaultTimeout(ConfBlock listener) {
-        listener.block(AUTHORIZATION).remove(TIMEOUT, defaultTimeout(listener));
+    static void dropDefaultTimeout(ConfBlock listener, String kind) {
+        boolean inheritsClientTimeout = kind.equals("websocket") || kind.equals("mqtt");
+        if (!inheritsClientTimeout) {
+            listener.block(AUTHORIZATION).remove(TIMEOUT, defaultTimeout(listener));
+        }
     }
 
     /** With TLS, the default is one second more than the timeout of the handshake. */

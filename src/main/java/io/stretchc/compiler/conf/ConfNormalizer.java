@@ -90,7 +90,7 @@ public final class ConfNormalizer {
         });
         if (LISTENER_BLOCKS.contains(kind)) {
             normalizeListenAddress(block, kind);
-            AuthorizationNormalizer.dropDefaultTimeout(block);
+            AuthorizationNormalizer.dropDefaultTimeout(block, kind);
         }
         if (kind.equals("cluster")) {
             AuthorizationNormalizer.dropUnusedRouteCredentials(block);

@@ -33,7 +33,8 @@ record ComposeServers(ComposeProject project, ReadContext context) {
                     definition.path("image").asText(),
                     ServerContainer.wordsOf(definition.path("entrypoint")),
                     ServerContainer.wordsOf(definition.path("command")));
-            if (definition.isObject() && (container.isServer() || container.resemblesServer())) {
+            boolean canRun = definition.has("image") || definition.has("build");
+            if (canRun && (container.isServer() || container.resemblesServer())) {
                 services.add(new Service(container, definition));
             } else if (UnknownText.asVariable(container.image()).isPresent()) {
                 context.addNote(Messages.format(

@@ -25,7 +25,7 @@ import java.util.Set;
 record ComposeSyntax(Interpolation interpolation, String directory) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final Set<String> OTHER_SERVICE_KEYS =
-            Set.of("image", "container_name", "network_mode", "hostname", "working_dir", "profiles", "scale", "deploy");
+            Set.of("image", "build", "container_name", "network_mode", "hostname", "working_dir", "profiles", "scale", "deploy");
 
     ObjectNode normalizeFile(JsonNode document) throws ConfException {
         ObjectNode result = JSON.objectNode();

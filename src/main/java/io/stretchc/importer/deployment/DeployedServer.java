@@ -80,8 +80,26 @@ public final class DeployedServer {
     }
 
     /** Overrides the settings of a configuration with the command line of the server. */
-    public void applyCommandLine(ConfBlock conf) {
-        commandLine.applyTo(conf, new Location(identity.file(), 1, null, /* fromEnvironment= */ false));
+    public void applyCommandLine(ConfBlock conf, ReadContext context) {
+        ServerCommandLine credentialsRemoved = commandLine.withoutClientCredentials();
+        boolean conflicts = !credentialsRemoved.equals(commandLine) && declaresAccountsOrUsers(conf);
+        if (conflicts) {
+            context.addUnverified(
+                    identity.file(),
+                    "`--user`, `--pass` or `--auth` is combined with accounts or users, which no configuration file can"
+                            + " express, so the option is left out",
+                    "If clients use these credentials, declare them as a user.");
+        }
+        var location = new Location(identity.file(), 1, null, /* fromEnvironment= */ false);
+        (conflicts ? credentialsRemoved : commandLine).applyTo(conf, location);
+    }
+
+    private static boolean declaresAccountsOrUsers(ConfBlock conf) {
+        return conf.entrySet().stream()
+                .anyMatch(setting -> setting.getValue() instanceof ConfBlock block
+                        && (setting.getKey().equalsIgnoreCase("accounts")
+                                || (setting.getKey().equalsIgnoreCase("authorization")
+                                        && block.keySet().stream().anyMatch("users"::equalsIgnoreCase))));
     }
 
     /** Resolves includes by the paths that the server sees, but names each file by its origin. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -166,18 +167,30 @@ final class HelmValueFiles {
         return all;
     }
 
+    /** A file that names no pods of its own probably overrides the values beside it. */
     private void reportUnmergedLayer(Layer layer) throws ConfException {
-        if (!FilePaths.nameOf(layer.file()).contains("values") || hasValues(layer)) {
+        String name = FilePaths.nameOf(layer.file());
+        Collection<JsonNode> values = findValues(layer.file(), layer.document(), "", 0).values();
+        boolean mayOverride = values.isEmpty()
+                ? name.contains("values")
+                : values.stream().allMatch(found -> identityOf(found).isEmpty());
+        if (!mayOverride || name.matches("values\\.ya?ml")) {
             return;
         }
         for (Layer other : foundLayers) {
-            if (FilePaths.directoryOf(other.file()).equals(FilePaths.directoryOf(layer.file())) && hasValues(other)) {
+            boolean isBeside = !other.file().equals(layer.file())
+                    && FilePaths.directoryOf(other.file()).equals(FilePaths.directoryOf(layer.file()));
+            if (isBeside && hasValues(other)) {
                 context.addUnverified(
                         layer.file(),
                         Messages.format("it may override `%s`, but was not merged into it", other.file()),
                         "Pass the files that are in use, in the order of `helm -f`.");
             }
         }
+    }
+
+    private static String identityOf(JsonNode values) {
+        return IDENTITY.stream().map(path -> values.at(path).asText("")).collect(Collectors.joining());
     }
 
     /**
@@ -193,7 +206,7 @@ final class HelmValueFiles {
         boolean laterEnablesCluster = false;
         for (Layer layer : layers) {
             for (JsonNode values : paths.stream().map(layer.document()::at).toList()) {
-                String identity = IDENTITY.stream().map(path -> values.at(path).asText("")).collect(Collectors.joining());
+                String identity = identityOf(values);
                 if (!identity.isEmpty()) {
                     laterEnablesCluster |= !identities.isEmpty() && values.at("/config/cluster/enabled").asBoolean();
                     identities.put(layer, identity);

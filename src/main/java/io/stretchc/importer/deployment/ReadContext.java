@@ -3,8 +3,10 @@ package io.stretchc.importer.deployment;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.InputLimit;
 import io.stretchc.platform.text.Messages;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -18,6 +20,7 @@ public final class ReadContext {
     private final Set<UnverifiedPart> unverified = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final SortedSet<String> usedShellVariables = new TreeSet<>();
+    private final Map<String, String> originalsByCopy = new HashMap<>();
     private long expandedCharacters;
     private long servers;
 
@@ -77,6 +80,11 @@ public final class ReadContext {
 
     public List<String> notes() {
         return List.copyOf(notes);
+    }
+
+    /** Records that a file is the copy of another. Returns false if it already stands for a different one. */
+    boolean claimCopy(String copy, String original) {
+        return originalsByCopy.computeIfAbsent(copy, absent -> original).equals(original);
     }
 
     /** Counts text that an expansion produces, and returns it. */

@@ -107,6 +107,12 @@ record ServerCommandLine(Map<String, String> options, List<String> refusedArgume
                 && Stream.of("jetstream", "cluster.name", "cluster.routes").anyMatch(options::containsKey);
     }
 
+    ServerCommandLine withoutClientCredentials() {
+        var others = new LinkedHashMap<>(options);
+        others.keySet().removeIf(setting -> setting.startsWith("authorization."));
+        return new ServerCommandLine(others, refusedArguments);
+    }
+
     /** Overrides the settings of a configuration, however it spells them, with the options. */
     void applyTo(ConfBlock conf, Location location) {
         if (options.keySet().stream().anyMatch(setting -> setting.startsWith("tls."))) {

@@ -33,21 +33,25 @@ interface ServerFiles {
     /** Returns a file of this machine that a deployment file names, or else a copy beside the deployment file. */
     static @Nullable Content readLocalOrCopy(String path, String deploymentFile, ReadContext context)
             throws ConfException {
-        Content content = readLocal(path, context);
-        String copy = FilePaths.directoryOf(deploymentFile) + FilePaths.nameOf(path);
-        if (content == null && path.startsWith("/")) {
-            return readLocal(copy, context);
+        Content original = readLocal(path, context);
+        if (original != null && !path.startsWith("/")) {
+            return original;
         }
-        if (content == null) {
-            content = readLocal(copy, context);
-            if (content != null) {
-                context.addUnverified(
-                        deploymentFile,
-                        Messages.format(
-                                "`%s` was not found, so `%s` was read in its place", UnknownText.display(path), copy),
-                        "Copy the file to that path.");
-            }
+        String copyPath = FilePaths.directoryOf(deploymentFile) + FilePaths.nameOf(path);
+        Content copy = readLocal(copyPath, context);
+        String shown = UnknownText.display(path);
+        if (original != null && copy != null && !original.text().equals(copy.text())) {
+            context.addUnverified(
+                    deploymentFile,
+                    Messages.format("`%s` was read from this machine, but differs from `%s`", shown, copyPath),
+                    "Remove the one that the server does not use.");
         }
-        return content;
+        if (original == null && copy != null && !(path.startsWith("/") && context.claimCopy(copyPath, path))) {
+            context.addUnverified(
+                    deploymentFile,
+                    Messages.format("`%s` was not found, so `%s` was read in its place", shown, copyPath),
+                    "Copy the file to that path.");
+        }
+        return original == null ? copy : original;
     }
 }

@@ -126,6 +126,19 @@ class ComposeTest {
     }
 
     @Test
+    void oneCopyCannotStandForTwoFiles() throws Exception {
+        files.write("n.conf", "port: 1");
+        files.write(FILE, """
+                services:
+                  a: { image: nats, command: -c /n.conf, volumes: ["/srv/a/n.conf:/n.conf"] }
+                  b: { image: nats, command: -c /n.conf, volumes: ["/srv/b/n.conf:/n.conf"] }""");
+
+        files.servers(FILE);
+
+        assertThat(files.unverified()).singleElement().asString().contains("/srv/b/n.conf");
+    }
+
+    @Test
     void includedProjectHasItsOwnDirectory() throws Exception {
         files.write(FILE, "include: [bus/bus.yaml]");
         files.write("bus/.env", "NAME=bus");
@@ -193,6 +206,8 @@ class ComposeTest {
             { image: nats, command: [sh, -c, 'sed -i s/a/b/ /f; nats-server'] }       | sed
             { image: nats, command: [sh, -c, 'echo a > /f; nats-server'] }            | echo
             { image: nats, command: [sh, -c, 'nats-server -n $$(hostname)'] }         | $(...)
+            { image: nats, command: -c /c/n.conf, volumes: ['./gone:/c'] }            | gone/n.conf
+            { image: nats, command: -c /u --auth t, volumes: ['./users.conf:/u'] }    | --auth
             { image: bitnami/nats, command: -js }                                     | official image
             { build: ., command: -js }                                                | official image
             { image: nats, command: -js, profiles: [big] }                            | big
@@ -202,6 +217,7 @@ class ComposeTest {
             """)
     void whatCannotBeDeterminedIsReported(String service, String cause) throws Exception {
         files.write("n.conf", "port: 1");
+        files.write("users.conf", "authorization { users: [{ user: a, password: b }] }");
         files.write(FILE, "services: { plain: { image: nats, command: -js }, other: " + service + " }");
 
         files.servers(FILE);

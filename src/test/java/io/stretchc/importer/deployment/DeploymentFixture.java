@@ -53,7 +53,7 @@ final class DeploymentFixture implements InputFiles {
         var servers = new ArrayList<ServerConf>();
         for (DeployedServer server : deploy(files)) {
             ConfBlock conf = server.createReader(context).read(server.configurationOrigin(), server.configurationText());
-            server.applyCommandLine(conf);
+            server.applyCommandLine(conf, context);
             servers.add(ServerConf.of(server, conf));
         }
         return servers;
