@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +58,8 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
         if (bytes.length > MAX_BYTES) {
             return new SourceText(name, null, YamlReader.tooLarge(name).diagnostics());
         }
-        int byteOrderMark = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
-        boolean isUtf16 = byteOrderMark == 0xFEFF || byteOrderMark == 0xFFFE; // what Windows PowerShell writes
         try {
-            String text = (isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+            String text = detectEncoding(bytes)
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
@@ -67,6 +67,24 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
         } catch (CharacterCodingException e) {
             return unreadable(name, "it is not UTF-8 text", "Save it as UTF-8.");
         }
+    }
+
+    /**
+     * Detects UTF-16, which Windows PowerShell writes, and UTF-32 as YAML specifies: by the byte order mark, or by the
+     * zeros in the first character.
+     */
+    private static Charset detectEncoding(byte[] bytes) {
+        String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
+        if (start.matches("0000feff|000000..")) {
+            return Charset.forName("UTF-32BE");
+        }
+        if (start.matches("fffe0000|..000000")) {
+            return Charset.forName("UTF-32LE");
+        }
+        if (start.matches("(feff|00..).*")) {
+            return StandardCharsets.UTF_16BE;
+        }
+        return start.matches("(fffe|..00).*") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
     }
 
     private static SourceText unreadable(String name, String reason, String remedy) {

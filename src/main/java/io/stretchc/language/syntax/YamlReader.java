@@ -9,6 +9,7 @@ import io.stretchc.language.diag.Span;
 import io.stretchc.platform.text.Messages;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -102,10 +103,10 @@ public final class YamlReader {
     }
 
     private static Optional<Result<SourceDocument>> rejectLongLine(String file, String text) {
-        int lineNumber = 1;
-        for (int lineStart = 0; lineStart < text.length(); lineNumber++) {
-            int end = text.indexOf('\n', lineStart);
-            int length = (end < 0 ? text.length() : end) - lineStart;
+        int lineNumber = 0;
+        for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
+            int length = lines.next().length();
+            lineNumber++;
             if (length > MAX_LINE_LENGTH) {
                 var line = new Span(lineNumber, 1, lineNumber, 2);
                 return Optional.of(failure(
@@ -119,7 +120,6 @@ public final class YamlReader {
                         Messages.formatNumber(length),
                         Messages.formatNumber(MAX_LINE_LENGTH)));
             }
-            lineStart += length + 1;
         }
         return Optional.empty();
     }
