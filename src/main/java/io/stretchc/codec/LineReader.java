@@ -1,5 +1,6 @@
 package io.stretchc.codec;
 
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -8,11 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads UTF-8 text line by line, and refuses an overlong line before it is in memory. */
+/** Reads UTF-8 text line by line, and refuses a line that is too long, or too many, before they are in memory. */
 public final class LineReader {
-    /** More than any line that stretchc writes, such as the configuration of a stream with thousands of subjects. */
-    private static final int MAX_LINE_BYTES = 4 << 20;
-
     private final InputStream in;
     private final byte[] buffer = new byte[1 << 16];
     private int position;
@@ -20,6 +18,7 @@ public final class LineReader {
     private byte[] line = new byte[1024];
     private int length;
     private long completeBytes;
+    private int completeLines;
     private boolean isTruncated;
 
     public LineReader(InputStream in) {
@@ -46,6 +45,7 @@ public final class LineReader {
             if (position < bufferLength) {
                 position++;
                 completeBytes += length + 1;
+                countLine();
                 return decodeLine();
             }
         }
@@ -61,10 +61,17 @@ public final class LineReader {
         return completeBytes;
     }
 
+    private void countLine() throws FormatException {
+        completeLines++;
+        if (completeLines > FileLimits.MAX_LINES) {
+            throw new FormatException("it is beyond the limit of " + Messages.formatNumber(FileLimits.MAX_LINES) + " lines");
+        }
+    }
+
     private void appendToLine(int from) throws FormatException {
         int more = position - from;
-        if (length + more > MAX_LINE_BYTES) {
-            throw new FormatException("it is longer than any that stretchc writes");
+        if (length + more > FileLimits.MAX_LINE_BYTES) {
+            throw new FormatException("it is longer than the limit of " + (FileLimits.MAX_LINE_BYTES >> 20) + " MB");
         }
         if (length + more > line.length) {
             line = Arrays.copyOf(line, Math.max(2 * line.length, length + more));

@@ -1,5 +1,6 @@
 package io.stretchc.codec;
 
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,11 +48,11 @@ public final class RecordValidator {
             }
         } else if (value instanceof Integer count) {
             if (count < 0 || count > MAX_COUNT) {
-                throw invalid(field, "is not a plausible number");
+                throw invalid(field, "is not a number from 0 to " + Messages.formatNumber(MAX_COUNT));
             }
         } else if (value instanceof Duration duration) {
             if (field.timeUnit() == TimeUnit.SECONDS && (duration.isNegative() || duration.toSeconds() > MAX_SECONDS)) {
-                throw invalid(field, "is not a plausible length of time");
+                throw invalid(field, "is not a time from 0 to " + Messages.formatNumber(MAX_SECONDS) + " seconds");
             }
         } else if (!StoredField.isScalar(value.getClass())) {
             validate(value);

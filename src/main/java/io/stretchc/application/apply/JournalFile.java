@@ -3,6 +3,7 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.PlanFile;
+import io.stretchc.codec.FileLimits;
 import io.stretchc.compiler.files.AppendOnlyFile;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
@@ -163,7 +164,7 @@ public final class JournalFile implements AutoCloseable {
     }
 
     private static JournalCodec.Reading read(Path path) throws IOException {
-        try (InputStream in = InputFile.open(path)) {
+        try (InputStream in = InputFile.open(path, FileLimits.MAX_BYTES)) {
             return new JournalCodec().read(in);
         }
     }

@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.codec.FileLimits;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
 
 /** Reads plan files. */
 public final class PlanFile {
-    /** The greatest size of a plan file; a plan for 10,000 streams takes some 30 MB. */
-    private static final int MAX_BYTES = 512 * 1024 * 1024;
-
     private static final int DETECTION_BYTES = 1024 * 1024;
 
     private static final Pattern SITES_KEY = Pattern.compile("^\"?sites\"?\\s*:", Pattern.MULTILINE);
@@ -80,8 +78,8 @@ public final class PlanFile {
     /** Reads a plan. An unusable file ends the command. */
     public static PlanCodec.Reading.Good read(String file, Console console) {
         PlanCodec.Reading reading;
-        try (InputStream in = file.equals("-") ? console.in() : InputFile.open(file)) {
-            reading = new PlanCodec().read(in, MAX_BYTES);
+        try (InputStream in = file.equals("-") ? console.in() : InputFile.open(InputFile.path(file), FileLimits.MAX_BYTES)) {
+            reading = new PlanCodec().read(in, FileLimits.MAX_BYTES);
         } catch (IOException e) {
             throw new CommandExitException(
                     ExitCode.INVALID,
@@ -110,7 +108,7 @@ public final class PlanFile {
             return Optional.empty();
         }
         try (InputStream in = InputFile.open(file)) {
-            return new PlanCodec().read(in, MAX_BYTES) instanceof PlanCodec.Reading.Good good
+            return new PlanCodec().read(in, FileLimits.MAX_BYTES) instanceof PlanCodec.Reading.Good good
                     ? Optional.of(good.id())
                     : Optional.empty();
         }

@@ -2,6 +2,7 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.codec.FileLimits;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes snapshot files. The name {@code -} stands for standard input or output. */
 public final class SnapshotFile {
-    /** The greatest size of a snapshot file; 10,000 streams take some 20 MB. */
-    private static final long MAX_BYTES = 2L * 1024 * 1024 * 1024;
-
     private SnapshotFile() {}
 
     public static void write(ClusterSnapshot snapshot, @Nullable String name, Console console) throws IOException {
@@ -67,8 +65,8 @@ public final class SnapshotFile {
 
     /** Reads a snapshot and its fingerprint. An unusable file ends the command. */
     public static SnapshotCodec.Reading.Good readWithFingerprint(String name, Console console) {
-        try (InputStream in = name.equals("-") ? console.in() : InputFile.open(name)) {
-            SnapshotCodec.Reading reading = new SnapshotCodec().read(in, MAX_BYTES);
+        try (InputStream in = name.equals("-") ? console.in() : InputFile.open(InputFile.path(name), FileLimits.MAX_BYTES)) {
+            SnapshotCodec.Reading reading = new SnapshotCodec().read(in, FileLimits.MAX_BYTES);
             if (reading instanceof SnapshotCodec.Reading.Good good) {
                 return good;
             }

@@ -6,17 +6,23 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Analyses what losses do to the Raft groups of a cluster. A group whose peers are unknown is judged by its worst
  * possible placement.
  */
 public final class SurvivalAnalysis {
+    /** The number of sets of sites grows exponentially: half of 50 sites can be chosen in 10^14 ways. */
+    private static final long MAX_SITE_COMBINATIONS = 100_000;
+
     private final List<List<RaftGroup>> equivalentGroups;
 
     /** Creates an analysis of groups, of which the first must be the meta group. */
@@ -64,7 +70,8 @@ public final class SurvivalAnalysis {
      *
      * @param groups the group, and the others that have the same outcome in every loss
      * @param servers the smallest number of its servers whose loss stops it
-     * @param losses the smallest sets of sites whose loss stops it, all of the same size; empty if no set does
+     * @param losses the smallest sets of sites whose loss stops it, all of the same size; empty if no set does. With
+     *     too many sets to try, which takes at least 20 sites, only one example
      */
     public record BreakingPoint(
             @JsonProperty("groups") List<RaftGroup> groups,
@@ -91,6 +98,9 @@ public final class SurvivalAnalysis {
         RaftGroup group = groups.get(0);
         int servers = group.size() - Quorum.of(group.size()) + 1;
         for (int size = 1; size <= sites.size(); size++) {
+            if (Combinations.count(sites.size(), size) > MAX_SITE_COMBINATIONS) {
+                return new BreakingPoint(groups, servers, findOneStoppingLoss(group, sites).stream().toList());
+            }
             List<LossCase> found = Combinations.of(sites.size(), size)
                     .map(chosen -> union(sites, chosen))
                     .filter(loss -> group.outcome(loss.servers()) != GroupOutcome.SURVIVES)
@@ -100,6 +110,19 @@ public final class SurvivalAnalysis {
             }
         }
         return new BreakingPoint(groups, servers, List.of());
+    }
+
+    /** Loses the sites with the most peers first, until the group stops. */
+    private static Optional<LossCase> findOneStoppingLoss(RaftGroup group, List<LossCase> sites) {
+        int[] order = IntStream.range(0, sites.size())
+                .boxed()
+                .sorted(Comparator.comparingInt(site -> group.survivorsAtWorst(sites.get(site).servers())))
+                .mapToInt(Integer::intValue)
+                .toArray();
+        return IntStream.rangeClosed(1, order.length)
+                .mapToObj(count -> union(sites, Arrays.copyOf(order, count)))
+                .filter(loss -> group.outcome(loss.servers()) != GroupOutcome.SURVIVES)
+                .findFirst();
     }
 
     private static LossCase union(List<LossCase> losses, int[] chosen) {

@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.SnapshotConsistency;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.codec.FileLimits;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.RecordMapper;
@@ -122,7 +123,7 @@ public final class SnapshotCodec {
         } catch (FormatException e) {
             return bad(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return bad(bounded.isExceeded() ? "it is larger than " + limit + " bytes" : "it cannot be read");
+            return bad(bounded.isExceeded() ? FileLimits.describeExcess(limit) : "it cannot be read");
         } catch (ArithmeticException | IllegalArgumentException e) {
             return bad("it contains an invalid value");
         }

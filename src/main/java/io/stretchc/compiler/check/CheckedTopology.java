@@ -8,6 +8,7 @@ import io.stretchc.language.diag.Severity;
 import io.stretchc.language.read.TopologyReader;
 import io.stretchc.language.schema.ExtensionKeys;
 import io.stretchc.language.schema.SchemaCheck;
+import io.stretchc.language.schema.TopologyLimits;
 import io.stretchc.language.schema.TopologySchema;
 import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.syntax.YamlReader;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * The result of loading a topology: parsed as YAML, validated against the schema, completed with defaults, and checked
  * against all rules.
  *
- * @param topology null if the text is not valid YAML
- * @param document the parsed source with positions; null if the text is not valid YAML
+ * @param topology null if the text is not valid YAML, or exceeds a limit
+ * @param document the parsed source with positions; null if the topology is
  * @param diagnostics the findings of all stages, in source order
  * @param accepted the findings that the topology lists under {@code accept}
  */
@@ -51,6 +52,10 @@ public record CheckedTopology(
         TopologySchema topologySchema = schema.get();
         SourceDocument document = new ExtensionKeys(topologySchema).removeFrom(written);
         Topology declared = TopologyReader.read(document.root(), version);
+        List<Diagnostic> exceededLimits = TopologyLimits.check(document, declared);
+        if (!exceededLimits.isEmpty()) {
+            return unread(exceededLimits);
+        }
         SchemaCheck.Verdict schemaFindings = new SchemaCheck(topologySchema).check(document);
         ResolvedTopology topology = Resolver.resolve(declared, schemaFindings.invalidPaths());
         RuleSet.Result ruleFindings = RuleSet.check(document, topology);

@@ -45,6 +45,19 @@ public final class InputFile {
         return open(path(name));
     }
 
+    /**
+     * Opens a file, and fails at once if it is larger than a limit. The size of a pipe is unknown, so the caller must
+     * still stop reading at the limit.
+     *
+     * @param maxBytes in bytes; a multiple of one megabyte
+     */
+    public static InputStream open(Path file, int maxBytes) throws UnreadableException {
+        if (file.toFile().length() > maxBytes) {
+            throw new UnreadableException("it is larger than the limit of " + (maxBytes >> 20) + " MB");
+        }
+        return open(file);
+    }
+
     public static InputStream open(Path file) throws UnreadableException {
         check(file);
         try {

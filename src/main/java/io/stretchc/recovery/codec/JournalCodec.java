@@ -2,12 +2,14 @@ package io.stretchc.recovery.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.codec.FileLimits;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.system.BoundedInput;
 import io.stretchc.recovery.journal.Entry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -96,7 +98,7 @@ public final class JournalCodec {
     }
 
     public Reading read(InputStream in) throws IOException {
-        var lines = new LineReader(in);
+        var lines = new LineReader(new BoundedInput(in, FileLimits.MAX_BYTES, () -> new FormatException("it is beyond the limit of " + (FileLimits.MAX_BYTES >> 20) + " MB")));
         var entries = new ArrayList<Entry>();
         int number = 1;
         String previousLine = "";

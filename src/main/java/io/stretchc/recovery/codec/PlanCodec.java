@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.CanonicalYaml;
 import io.stretchc.codec.CanonicalYamlReader;
+import io.stretchc.codec.FileLimits;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.LineReader;
@@ -142,7 +143,7 @@ public final class PlanCodec {
     /** Does the same as {@link #read}, but throws instead of returning {@link Reading.Bad}. */
     Reading decode(InputStream in, int limit) throws IOException, InvalidPlanException {
         var bounded = new BoundedInput(
-                in, limit - 1L, () -> new FormatException("it is larger than " + limit / (1024 * 1024) + " MB"));
+                in, limit - 1L, () -> new FormatException(FileLimits.describeExcess(limit)));
         var reader = new LineReader(bounded);
         var lines = new ArrayList<String>();
         MessageDigest bodyDigest = Sha256.newDigest();

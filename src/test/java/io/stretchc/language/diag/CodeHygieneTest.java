@@ -7,6 +7,7 @@ import io.stretchc.compiler.check.RuleSet;
 import io.stretchc.compiler.resolve.Resolver;
 import io.stretchc.language.read.TopologyReader;
 import io.stretchc.language.schema.SchemaCheck;
+import io.stretchc.language.schema.TopologyLimits;
 import io.stretchc.language.schema.TopologySchema;
 import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.syntax.YamlReader;
@@ -114,6 +115,7 @@ class CodeHygieneTest {
         var all = new ArrayList<>(read.diagnostics());
         SourceDocument document = read.value();
         if (document != null) {
+            all.addAll(TopologyLimits.check(document, TopologyReader.read(document.root(), null)));
             var schema = new SchemaCheck(TopologySchema.of(Files.readString(Path.of("schema/topology.schema.json"))));
             SchemaCheck.Verdict form = schema.check(document);
             all.addAll(form.diagnostics());
