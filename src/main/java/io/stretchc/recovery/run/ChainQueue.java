@@ -78,6 +78,9 @@ final class ChainQueue {
      */
     static final int MAX_ACTIVE_RECOVERIES = 64;
 
+    /** About what an idle meta leader applies in a second. */
+    private static final long MAX_META_BACKLOG = 32;
+
     private static final Comparator<Chain> START_ORDER = Comparator.comparing(Chain::health)
             .thenComparingLong(chain -> chain.health() == Health.HEALTHY ? -chain.bytes() : chain.bytes());
 
@@ -111,9 +114,13 @@ final class ChainQueue {
         return Optional.of(next);
     }
 
-    /** Returns whether a chain is waiting that may be delayed, because its streams accept writes without it. */
-    boolean hasDeferrableNext(ClusterSnapshot snapshot) {
-        return !waiting.isEmpty() && !Chain.assess(waiting.getFirst(), snapshot).restoresWrites();
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** Returns the backlog of the meta leader above which the next chain waits for the running ones. */
+    long maxMetaBacklog(ClusterSnapshot snapshot) {
+        return Chain.assess(waiting.getFirst(), snapshot).restoresWrites() ? MAX_ACTIVE_RECOVERIES : MAX_META_BACKLOG;
     }
 
     private boolean fitsMoveLimits(Chain next, List<Chain> running) {

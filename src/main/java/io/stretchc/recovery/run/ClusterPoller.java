@@ -23,8 +23,7 @@ final class ClusterPoller {
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(300);
 
-    /** About what an idle meta leader applies in a second. */
-    private static final long MAX_META_BACKLOG = 32;
+    
 
     private final ApplySession session;
     private final ElapsedTimer sinceSnapshot;
@@ -102,15 +101,12 @@ final class ClusterPoller {
         }
     }
 
-    /**
-     * Returns whether the meta leader is too far behind for further moves. A moving stream or consumer repeats its
-     * proposal twice a second until that is applied, so a backlog feeds itself (2.10.27).
-     */
-    boolean isMetaLeaderOverloaded(ClusterSnapshot snapshot) {
+    /** Returns whether the meta leader has more than this many committed changes left to apply. */
+    boolean exceedsMetaBacklog(long limit, ClusterSnapshot snapshot) {
         Optional<ServerState> leader =
                 Optional.ofNullable(snapshot.meta().now().leader()).flatMap(snapshot::server);
         try {
-            return leader.isPresent() && session.setup.cluster().metaBacklog(leader.get()) > MAX_META_BACKLOG;
+            return leader.isPresent() && session.setup.cluster().metaBacklog(leader.get()) > limit;
         } catch (QueryFault e) {
             return true; // The next snapshot reconnects, or ends the run.
         } finally {

@@ -296,7 +296,7 @@ public final class Engine {
             throws ApplyFailure, RecorderFault {
         List<StepChain> alreadyRunning = List.copyOf(running);
         boolean mustWait =
-                !running.isEmpty() && waiting.hasDeferrableNext(snapshot) && poller.isMetaLeaderOverloaded(snapshot);
+                !running.isEmpty() && !waiting.isEmpty() && poller.exceedsMetaBacklog(waiting.maxMetaBacklog(snapshot), snapshot);
         var advanced = new ArrayList<StepChain>(mustWait ? List.of() : startChains(waiting, snapshot));
         for (StepChain chain : alreadyRunning) {
             if (advance(chain, snapshot)) {

@@ -75,6 +75,17 @@ class ChainQueueTest {
     }
 
     @Test
+    void aRecoveryToleratesALargerMetaBacklogThanOtherMovesButNotAnyBacklog() {
+        move("degraded", degraded(1));
+        long forOtherMoves = queue().maxMetaBacklog(snapshot());
+        move("unavailable", unavailable(1));
+
+        assertThat(queue().maxMetaBacklog(snapshot()))
+                .isGreaterThan(forOtherMoves)
+                .isEqualTo(ChainQueue.MAX_ACTIVE_RECOVERIES);
+    }
+
+    @Test
     void largeUnavailableStreamsIgnoreTheLimitOnBytesButNotThatOnMoves() {
         run.moves = 2;
         run.recoveringGroups = 100;
@@ -124,10 +135,14 @@ class ChainQueueTest {
     }
 
     /** Returns the streams that start before any has finished. */
+    private ChainQueue queue() {
+        return new ChainQueue(
+                run.setup(), ParallelGroup.partition(BarePlans.steps(actions)).get(0), snapshot());
+    }
+
     private List<String> startedStreams() {
         ClusterSnapshot snapshot = snapshot();
-        var queue = new ChainQueue(
-                run.setup(), ParallelGroup.partition(BarePlans.steps(actions)).get(0), snapshot);
+        ChainQueue queue = queue();
         var running = new ArrayList<ChainQueue.Chain>();
         for (Optional<ChainQueue.Chain> next =
                         queue.takeNext(running, Math.min(awaitingElection, running.size()), snapshot);
