@@ -127,6 +127,70 @@ streams:
     republish: { src: "herds.>", dest: "again.>", headers_only: true }
     subject_transform: { src: "herds.>", dest: "flocks.>" }
     metadata: { owner: the shepherd }
+  - name: LATEST
+    account: ORDERS
+    state: present
+    num_replicas: 1
+    placement_cluster: BACKBONE
+    allow_rollup_hdrs: true
+    sealed: false
+    allow_msg_ttl: true
+    subject_delete_marker_ttl: 1m
+    allow_msg_counter: false
+    allow_atomic: true
+    allow_msg_schedules: false
+    allow_batched: true
+    persist_mode: default
+    consumer_limits: { inactive_threshold: 1w, max_ack_pending: 500 }
+    extra: { later: a later value }
+    sources:
+      - { name: FAR, opt_start_seq: 1 }
+      - { name: NEAR, opt_start_time: "2026-01-01T00:00:00Z" }
+      - { name: FED, consumer: { name: feeder, deliver_subject: fed.in } }
+    consumers:
+      - name: puller
+        state: present
+        description: pulls the herds
+        filter_subject: herds.one
+        deliver_policy: by_start_sequence
+        opt_start_seq: 3
+        ack_policy: explicit
+        ack_wait: 5s
+        max_deliver: 7
+        backoff: [5s]
+        max_ack_pending: 50
+        replay_policy: instant
+        sample_freq: 10%
+        headers_only: true
+        max_waiting: 5
+        max_batch: 5
+        max_expires: 1m
+        max_bytes: 1MB
+        inactive_threshold: 1h
+        replicas: 1
+        mem_storage: true
+        metadata: { owner: the drover }
+        pause_until: "2026-01-01T00:00:00Z"
+        priority_policy: pinned_client
+        priority_groups: [drovers]
+        priority_timeout: 1m
+        extra: { later: another later value }
+      - durable_name: pusher
+        filter_subjects: [herds.two]
+        deliver_policy: by_start_time
+        opt_start_time: "2026-01-01T00:00:00Z"
+        deliver_subject: pushed.out
+        deliver_group: pushers
+        rate_limit_bps: 8000
+        idle_heartbeat: 5s
+        flow_control: true
+        num_replicas: 1
+      - { name: third, deliver_policy: by_start_sequence, start_seq: 3 }
+      - { name: fourth, deliver_policy: by_start_time, start_time: "2026-01-01T00:00:00Z" }
+  - { kv: MARKED, account: ORDERS, max_value_size: 1KB, limit_marker_ttl: 1m }
+  - { name: BYSEQUENCE, account: ORDERS, mirror: { name: FAR, opt_start_seq: 1 } }
+  - { name: BYTIME, account: ORDERS, mirror: { name: FAR, opt_start_time: "2026-01-01T00:00:00Z" } }
+  - { name: BYCONSUMER, account: ORDERS, mirror: { name: FAR, consumer: { name: copier, deliver_subject: copied.in } } }
   - name: MIRROR
     account: ORDERS
     replicas: 3

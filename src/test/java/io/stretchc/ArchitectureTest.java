@@ -78,6 +78,7 @@ class ArchitectureTest {
             "language.syntax",
             "language.schema",
             "language.read",
+            "language.jetstream",
             "release",
             "compiler.resolve",
             "compiler.check",

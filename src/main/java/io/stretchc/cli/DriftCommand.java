@@ -39,7 +39,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drift",
         description = {
-            "Compare a live cluster with its topology: servers, configurations, tags and streams.",
+            "Compare a live cluster with its topology: servers, configurations, tags, streams and consumers.",
+            "Streams that the topology does not declare are listed, but are not drift.",
             "Makes no changes. Exits with code 3 if there is drift, so it can run as a scheduled job."
         },
         footerHeading = AbstractCommand.EXAMPLE,

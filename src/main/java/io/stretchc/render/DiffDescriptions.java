@@ -1,6 +1,7 @@
 package io.stretchc.render;
 
 import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.ConsumerChange;
 import io.stretchc.change.diff.LifecycleChange;
 import io.stretchc.change.diff.PermissionChange;
 import io.stretchc.change.diff.ServerChange;
@@ -23,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The texts that the renderers of a {@link TopologyDiff} share. Values that users chose are in backticks. */
 final class DiffDescriptions {
@@ -31,6 +33,8 @@ final class DiffDescriptions {
             "This is what applying the topology would change. Old values are those of the live cluster.";
 
     private static final int MAX_LISTED = 6;
+    private static final int MAX_LISTED_CONSUMERS = 20;
+    private static final int MAX_LISTED_UNDECLARED = 20;
     private static final int MAX_COMMAND_LENGTH = 1000;
     private static final String NOT_SET = "not set";
 
@@ -93,6 +97,7 @@ final class DiffDescriptions {
             case NEW -> "to add";
             case CHANGED -> "to change";
             case GONE -> "no longer managed";
+            case DELETED -> "to delete";
         };
     }
 
@@ -244,7 +249,14 @@ final class DiffDescriptions {
     /** Returns the streams that change, grouped by their change. */
     static List<StreamRow> streamRows(TopologyDiff diff) {
         Function<StreamChange, Object> key = s -> Arrays.asList(
-                s.kind(), s.replicas(), s.leaving(), s.move(), s.settings(), s.observed(), s.definition());
+                s.kind(),
+                s.replicas(),
+                s.leaving(),
+                s.move(),
+                s.settings(),
+                s.consumers(),
+                s.observed(),
+                s.definition());
         return Grouping.byKey(diff.streams(), key).stream()
                 .map(streams ->
                         new StreamRow(streams.stream().map(StreamChange::path).toList(), describeStreams(streams)))
@@ -253,11 +265,29 @@ final class DiffDescriptions {
 
     private static List<String> describeStreams(List<StreamChange> streams) {
         StreamChange first = streams.get(0);
-        return switch (first.kind()) {
+        List<String> ofStream = switch (first.kind()) {
             case NEW -> describeNewStream(first);
-            case GONE -> List.of("removed from the topology, but not deleted; to delete it, run `nats stream rm`");
+            case GONE -> List.of("removed from the topology, but not deleted; to delete it, declare `state: absent`");
+            case DELETED -> List.of("deleted with its messages and consumers");
             case CHANGED -> describeChangedStreams(streams);
         };
+        List<String> ofConsumers =
+                first.consumers().stream().map(ConsumerChange::describe).toList();
+        return Stream.concat(ofStream.stream(), truncate(ofConsumers, MAX_LISTED_CONSUMERS, "consumer").stream())
+                .toList();
+    }
+
+    /** Names the running streams that the topology does not mention; empty if there are none. */
+    static Optional<String> describeUndeclared(TopologyDiff diff) {
+        List<String> streams = diff.undeclaredStreams();
+        if (streams.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = Messages.joinAbbreviated(
+                streams.stream().map(Messages::quote).toList(), MAX_LISTED_UNDECLARED, MAX_LISTED_UNDECLARED);
+        String hint = streams.size() > MAX_LISTED_UNDECLARED ? " `--format json` lists all of them." : "";
+        return Optional.of(
+                Messages.formatCount(streams.size(), "undeclared stream") + " (not drift): " + names + "." + hint);
     }
 
     private static List<String> describeNewStream(StreamChange stream) {

@@ -3,6 +3,7 @@ package io.stretchc.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.ConsumerChange;
 import io.stretchc.change.diff.LifecycleChange;
 import io.stretchc.change.diff.PermissionChange;
 import io.stretchc.change.diff.ServerChange;
@@ -14,6 +15,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.render.JsonSurvival.LossJson;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +35,7 @@ public final class JsonDiff {
             @JsonProperty("reserves") int standbys,
             @JsonProperty("accounts") List<AccountsJson> accounts,
             @JsonProperty("streams") List<StreamJson> streams,
+            @JsonProperty("undeclared_streams") List<String> undeclaredStreams,
             @JsonProperty("lifecycle") List<LifecycleChange> lifecycle,
             @JsonProperty("survival") SurvivalJson survival) {}
 
@@ -78,7 +81,13 @@ public final class JsonDiff {
             @JsonProperty("bytes") long bytes,
             @JsonProperty("observed") boolean observed,
             @JsonProperty("settings") List<SettingJson> settings,
+            @JsonProperty("consumers") List<ConsumerJson> consumers,
             @JsonProperty("definition") Optional<StreamChange.Definition> definition) {}
+
+    private record ConsumerJson(
+            @JsonProperty("name") String name,
+            @JsonProperty("change") ConsumerDifference.Kind change,
+            @JsonProperty("settings") List<SettingJson> settings) {}
 
     private record SurvivalJson(
             @JsonProperty("before") List<LossJson> before,
@@ -100,6 +109,7 @@ public final class JsonDiff {
                 diff.changedStandbys(),
                 accounts,
                 diff.streams().stream().map(JsonDiff::toStream).toList(),
+                diff.undeclaredStreams(),
                 diff.lifecycle(),
                 new SurvivalJson(JsonSurvival.toLosses(diff.before()), JsonSurvival.toLosses(diff.after()))));
     }
@@ -150,6 +160,14 @@ public final class JsonDiff {
                 stream.bytes(),
                 stream.observed(),
                 stream.settings().stream().map(JsonDiff::toSetting).toList(),
+                stream.consumers().stream().map(JsonDiff::toConsumer).toList(),
                 Optional.ofNullable(stream.definition()));
+    }
+
+    private static ConsumerJson toConsumer(ConsumerChange consumer) {
+        return new ConsumerJson(
+                consumer.name(),
+                consumer.kind(),
+                consumer.settings().stream().map(JsonDiff::toSetting).toList());
     }
 }

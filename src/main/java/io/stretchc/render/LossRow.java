@@ -80,8 +80,8 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case NONE_ALIVE, SINGLE_LOST -> row(loss, Severity.TOTAL_LOSS, "all messages", "no replica left");
             case MINORITY_ALIVE, ONE_COPY_ALIVE ->
                 row(loss, Severity.PARTIAL_LOSS, messagesAfter(loss.lastSequence()), describeSurvivors(loss));
-            case MESSAGES_DELETED ->
-                row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "deleted by new settings");
+            case MESSAGES_DELETED -> row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "no longer retained");
+            case STREAM_DELETED -> row(loss, Severity.TOTAL_LOSS, describeDeletion(loss), "stream is deleted");
             case FEWER_SITES -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "replicas in fewer sites");
             case FEWER_REPLICAS -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "fewer replicas");
             case MAJORITY_ALIVE -> row(loss, Severity.NONE, "none", "quorum intact");
@@ -119,6 +119,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
     private static LossRow ofConsumerLoss(ConsumerLoss loss) {
         return switch (loss.outcome()) {
             case LOST -> row(loss, Severity.TOTAL_LOSS, "position", "reset to the deliver policy");
+            case DELETED -> row(loss, Severity.TOTAL_LOSS, "position", "consumer is deleted");
             case GOES_BACK -> row(loss, Severity.PARTIAL_LOSS, "acks since the backup", "restored from backup");
             case KEPT -> row(loss, Severity.PARTIAL_LOSS, "recent acks", "quorum lost");
             case MAY_SKIP ->

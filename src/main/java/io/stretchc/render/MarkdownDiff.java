@@ -49,7 +49,10 @@ public final class MarkdownDiff {
                 ? legend + new MarkdownDiff(diff, review, topologyFile).renderChanges()
                 : "\n" + DiffDescriptions.describeNoChange(baseline) + "\n"
                         + section("Warnings", renderList(diff.configurationProblems()));
-        return limitLength("## " + title + "\n" + body);
+        String undeclared = DiffDescriptions.describeUndeclared(diff)
+                .map(MarkdownDiff::paragraph)
+                .orElse("");
+        return limitLength("## " + title + "\n" + body + undeclared);
     }
 
     private String renderChanges() {

@@ -109,6 +109,12 @@ final class MarkdownPlanPreview {
         if (action.is(Trait.WAITS)) {
             return "wait for replication";
         }
+        if (action.consumerAction().isPresent()) {
+            return "create its consumers";
+        }
+        if (!action.settingChanges().isEmpty()) {
+            return "restore its settings";
+        }
         if (action.is(Trait.RECREATES_STREAM)) {
             return "recreate it empty";
         }

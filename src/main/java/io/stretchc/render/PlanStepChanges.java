@@ -2,7 +2,9 @@ package io.stretchc.render;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConfigurationChange;
@@ -21,6 +23,12 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -215,10 +223,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     /** Plans of earlier versions record only the names of the settings. */
     @Override
     public List<PlanChange> editStream(EditStream action) {
-        List<String> details = action.settingChanges().stream()
-                .flatMap(change -> change.details().stream())
-                .map(PlanStepChanges::describe)
-                .toList();
+        List<String> details = describeAll(action.settingChanges());
         return details.isEmpty()
                 ? change(Kind.CHANGE, subject(action.stream()), "update " + NameLists.joinOrNone(action.settings()))
                 : List.of(new PlanChange(Kind.CHANGE, subject(action.stream()), details));
@@ -244,6 +249,43 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
                 subject(action.stream()),
                 "restore from backup " + action.backup().path() + ", placement: "
                         + NameLists.joinOrNone(action.tags()));
+    }
+
+    @Override
+    public List<PlanChange> deleteStream(DeleteStream action) {
+        String messages = plan.losses().stream()
+                .filter(loss -> loss.id().equals(action.stream()))
+                .map(loss -> " with " + Messages.formatCount(loss.messages(), "message"))
+                .findFirst()
+                .orElse("");
+        return change(Kind.DELETE, subject(action.stream()), "delete" + messages);
+    }
+
+    @Override
+    public List<PlanChange> createConsumer(CreateConsumer action) {
+        List<String> details = action.changes().stream()
+                .filter(change -> !change.setting().equals(ConsumerSpec.DURABLE_NAME))
+                .flatMap(change -> change.details().stream())
+                .map(change -> change.name() + ": " + change.formatValue(change.after()))
+                .toList();
+        return List.of(new PlanChange(Kind.ADD, subject(action), details.isEmpty() ? List.of("create") : details));
+    }
+
+    @Override
+    public List<PlanChange> editConsumer(EditConsumer action) {
+        return List.of(new PlanChange(Kind.CHANGE, subject(action), describeAll(action.changes())));
+    }
+
+    @Override
+    public List<PlanChange> recreateConsumer(RecreateConsumer action) {
+        var details = new ArrayList<>(describeAll(action.changes()));
+        details.add("recreate, which resets its position");
+        return List.of(new PlanChange(Kind.REPLACE, subject(action), details));
+    }
+
+    @Override
+    public List<PlanChange> deleteConsumer(DeleteConsumer action) {
+        return change(Kind.DELETE, subject(action), "delete with its position");
     }
 
     @Override
@@ -298,6 +340,13 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return transition(change.setting(), orNotSet(change.before()), orNotSet(change.after()));
     }
 
+    private static List<String> describeAll(List<StreamSettingChange> changes) {
+        return changes.stream()
+                .flatMap(change -> change.details().stream())
+                .map(PlanStepChanges::describe)
+                .toList();
+    }
+
     private static String describe(SettingChange change) {
         return describe(ConfigurationChange.of(List.of(), change));
     }
@@ -347,6 +396,10 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     private String subject(StreamId stream) {
         return "stream " + plan.displayName(stream);
+    }
+
+    private String subject(ConsumerAction action) {
+        return "consumer " + plan.displayName(action.stream()) + "/" + action.consumer();
     }
 
     private String leaderOf(StreamId stream) {

@@ -17,6 +17,11 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -184,17 +189,48 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
     @Override
     public List<String> recreateStream(RecreateStream action) {
         return List.of(
-                deleteStream(), askOperator(step.byHand().instructions() + ": " + String.join(", ", action.tags())));
+                deleteLostStream(),
+                askOperator(step.byHand().instructions() + ": " + String.join(", ", action.tags())));
     }
 
     @Override
     public List<String> restoreStream(RestoreStream action) {
         return List.of(
-                deleteStream(),
+                deleteLostStream(),
                 "(cd \"$BACKUPS\" && " + step.command(NatsCommand.RESTORE) + ")",
                 askOperator(
                         "The nats CLI restores only the consumers in the archive. Create any other durable consumer that "
                                 + action.backup().path() + "/stretchc.json lists, if there is such a file."));
+    }
+
+    @Override
+    public List<String> deleteStream(DeleteStream action) {
+        return List.of(deleteOnce());
+    }
+
+    @Override
+    public List<String> createConsumer(CreateConsumer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> editConsumer(EditConsumer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> recreateConsumer(RecreateConsumer action) {
+        return List.of(
+                "confirm " + quoteMessage(action.subject() + " still has its old settings") + " "
+                        + quoteMessage(
+                                "Use `nats consumer info`. If it has the new ones, stop: it would lose its position again."),
+                deleteOnce(),
+                retryUntilSuccess("accepted " + step.command(NatsCommand.REQUEST)));
+    }
+
+    @Override
+    public List<String> deleteConsumer(DeleteConsumer action) {
+        return List.of(deleteOnce());
     }
 
     @Override
@@ -281,7 +317,12 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
         return mustBeUnreachable ? "if_unreachable " + quoteName(server.text()) + " " : "";
     }
 
-    private String deleteStream() {
+    /** The deletion fails if an earlier run has made it. The postcondition of the step decides. */
+    private String deleteOnce() {
+        return step.command(NatsCommand.DELETE) + " || :";
+    }
+
+    private String deleteLostStream() {
         return step.command(NatsCommand.DELETE) + " || : # no response when no replica is left";
     }
 

@@ -9,9 +9,11 @@ import static io.stretchc.render.ShellText.quoteNames;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.ConsumerCondition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamCondition;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -212,6 +214,22 @@ record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visit
     @Override
     public ShellCheck streamWithoutPeer(StreamCondition.StreamWithoutPeer condition) {
         return manual("See `" + streamInfoCommand(condition) + "` and " + consumerReport(condition) + ".");
+    }
+
+    @Override
+    public ShellCheck streamAbsent(StreamAbsent condition) {
+        return manual("`" + streamInfoCommand(condition) + "` must report that the stream was not found.");
+    }
+
+    @Override
+    public ShellCheck consumerConfigured(ConsumerCondition.ConsumerConfigured condition) {
+        return manual("See `" + contexts.streamCommand("consumer info", condition.stream()) + " "
+                + ShellWord.quote(condition.consumer()) + "`.");
+    }
+
+    @Override
+    public ShellCheck consumerAbsent(ConsumerCondition.ConsumerAbsent condition) {
+        return manual("See `" + contexts.streamCommand("consumer ls", condition.stream()) + "`.");
     }
 
     private String serverRequestHint(String subcommand, ServerName server) {

@@ -17,6 +17,7 @@ public final class TextDiff {
         var text = new TextLines();
         if (!diff.needsReview()) {
             text.add(cluster + ": " + DiffDescriptions.describeNoChange(baseline) + "\n");
+            DiffDescriptions.describeUndeclared(diff).ifPresent(streams -> text.add("\n" + streams + "\n"));
             diff.configurationProblems().forEach(warning -> text.add("\nWarning: " + warning + "\n"));
             return screen.wrapLines(text.toString());
         }
@@ -39,6 +40,7 @@ public final class TextDiff {
         DiffDescriptions.describeStandbys(diff).ifPresent(standbys -> text.add("\n" + standbys + "\n"));
         addTable(text, screen, List.of("STREAM", "CHANGE"), streamRows(diff));
         DiffDescriptions.adviseOnMoves(diff).ifPresent(advice -> text.add("\n" + advice + "\n"));
+        DiffDescriptions.describeUndeclared(diff).ifPresent(streams -> text.add("\n" + streams + "\n"));
         List<List<String>> survival = survivalRows(diff);
         addTable(text, screen, List.of("LOSS OF", "EFFECT", "BEFORE", "AFTER"), survival);
         if (survival.isEmpty()) {

@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.status.World;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.text.Secrets;
-import io.stretchc.cluster.status.World;
 import io.stretchc.recovery.steps.ShellWord;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,11 +33,32 @@ import org.junit.jupiter.params.provider.MethodSource;
  * descriptions, metadata and a reason.
  */
 class AwkwardTextTest {
-    private static final ObjectMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
     private static final List<String> PIECES = Stream.concat(
                     HostileValues.ALL.stream().filter(piece -> !Secrets.looksLikeSecret(piece)),
-                    Stream.of("{{ID}}", "{{ 191*7 }}", "$(id)", "$1", "%", "%d", "%1$s", "{0}", "[a|b]", "\n\n", "```", "|",
-                            "<script>", "-->", "@file", "--help", "&", "'\\''", "\nEOF\n", "{server}", "é".repeat(90)))
+                    Stream.of(
+                            "{{ID}}",
+                            "{{ 191*7 }}",
+                            "$(id)",
+                            "$1",
+                            "%",
+                            "%d",
+                            "%1$s",
+                            "{0}",
+                            "[a|b]",
+                            "\n\n",
+                            "```",
+                            "|",
+                            "<script>",
+                            "-->",
+                            "@file",
+                            "--help",
+                            "&",
+                            "'\\''",
+                            "\nEOF\n",
+                            "{server}",
+                            "é".repeat(90)))
             .toList();
 
     @TempDir
@@ -76,9 +97,13 @@ class AwkwardTextTest {
         succeed("show", plan, "--details");
 
         assertThat(succeed("show", plan, "--format", "html").out()).doesNotContain("x<script>");
-        String runbook = write("plan.sh", succeed("show", plan, "--format", "shell").out());
-        assertThat(ProcessRunner.run(Duration.ofMinutes(1), "sh", "-n", runbook).isSuccess()).isTrue();
-        assertCommandsCarry(description, JSON.readTree(succeed("show", plan, "--format", "json").out()));
+        String runbook =
+                write("plan.sh", succeed("show", plan, "--format", "shell").out());
+        assertThat(ProcessRunner.run(Duration.ofMinutes(1), "sh", "-n", runbook).isSuccess())
+                .isTrue();
+        assertCommandsCarry(
+                description,
+                JSON.readTree(succeed("show", plan, "--format", "json").out()));
     }
 
     private static void assertCommandsCarry(String description, JsonNode plan) throws IOException {
@@ -86,25 +111,39 @@ class AwkwardTextTest {
                 .flatMap(JsonNode::valueStream)
                 .map(command -> ShellWord.splitLine(command.asText()).orElseThrow())
                 .toList();
-        List<String> create = commands.stream().filter(words -> words.contains("$JS.API.STREAM.CREATE.NEW")).findFirst().orElseThrow();
-        assertThat(JSON.readTree(create.get(create.size() - 1)).path("description").asText()).isEqualTo(description);
+        List<String> create = commands.stream()
+                .filter(words -> words.contains("$JS.API.STREAM.CREATE.NEW"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(JSON.readTree(create.get(create.size() - 1))
+                        .path("description")
+                        .asText())
+                .isEqualTo(description);
         assertThat(commands)
-                .filteredOn(words -> words.contains("request") && words.toString().contains("{{"))
+                .filteredOn(
+                        words -> words.contains("request") && words.toString().contains("{{"))
                 .allMatch(words -> words.contains("--no-templates"));
     }
 
-    /** Changes the description of the existing stream, and adds a stream with metadata. */
+    /** Changes the existing stream and its consumers, and adds a stream with metadata. */
     private static String topology(String description, Random random) throws IOException {
         String quoted = quote(description);
         String key = quote(text(random).replaceAll("\\p{Cc}|\\p{Cs}|\\uffff", "_"));
         return Topologies.STRETCH
                 .replace("Two sites of three. }", quote(text(random)) + " }")
-                .replace("replicas: 3, placement: ha1 }", "replicas: 3, placement: ha1, description: " + quoted + " }\n"
-                        + "  - { name: NEW, account: APP, description: " + quoted + ", metadata: { ? " + key + " : " + quote(text(random)) + " } }");
+                .replace(
+                        "replicas: 3, placement: ha1 }",
+                        "replicas: 3, placement: ha1, description: " + quoted
+                                + ", consumers: [{ name: dur, description: " + quoted
+                                + " }, { name: next, metadata: { ? " + key + " : " + quoted + " } }] }\n"
+                                + "  - { name: NEW, account: APP, description: " + quoted + ", metadata: { ? " + key
+                                + " : " + quote(text(random)) + " } }");
     }
 
     private static String text(Random random) {
-        return random.ints(1 + random.nextInt(4), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining("", "", "x"));
+        return random.ints(1 + random.nextInt(4), 0, PIECES.size())
+                .mapToObj(PIECES::get)
+                .collect(Collectors.joining("", "", "x"));
     }
 
     private static String quote(String text) throws IOException {
@@ -137,7 +176,9 @@ class AwkwardTextTest {
     /** Runs a command, which must print nothing that a terminal would interpret. */
     private static Invocation run(String... arguments) {
         Invocation run = Invocation.of(arguments);
-        assertThat(run.out() + run.err()).as("output of %s", List.of(arguments)).doesNotContain("\u001b", "\u0000", "\u0007", "\r");
+        assertThat(run.out() + run.err())
+                .as("output of %s", List.of(arguments))
+                .doesNotContain("\u001b", "\u0000", "\u0007", "\r");
         return run;
     }
 }

@@ -6,13 +6,16 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.compile.ConsumerRequests;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Creates the streams that a topology declares in its lab. A stream that exists as declared is left unchanged. */
+/** Creates the streams and consumers that a topology declares in its lab. What exists as declared is left unchanged. */
 public record DeclaredStreams(Console console, LabState lab, ResolvedTopology topology) {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(15);
@@ -90,9 +93,26 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
     }
 
     private Optional<JetStreamApiError> requestCreation(ClusterQuery account, StreamSpec stream) throws QueryFault {
-        String subject = "$JS.API.STREAM.CREATE." + stream.name().text();
-        ClusterQuery.Reply reply = account.ask(
-                subject, StreamRequest.of(stream, topology.source().placementTags(stream)), REQUEST_TIMEOUT);
+        String name = stream.name().text();
+        Optional<JetStreamApiError> error = request(
+                account,
+                "$JS.API.STREAM.CREATE." + name,
+                StreamRequest.of(stream, topology.source().placementTags(stream)));
+        for (ConsumerSpec consumer : stream.presentConsumers()) {
+            if (error.isEmpty()) {
+                String config = JsonText.toLine(ConsumerRequests.configuration(consumer));
+                error = request(
+                        account,
+                        ConsumerRequests.subject(name, consumer.name()),
+                        ConsumerRequests.creating(name, config));
+            }
+        }
+        return error;
+    }
+
+    private static Optional<JetStreamApiError> request(ClusterQuery account, String subject, String body)
+            throws QueryFault {
+        ClusterQuery.Reply reply = account.ask(subject, body, REQUEST_TIMEOUT);
         return reply instanceof ClusterQuery.Reply.Answer ? reply.error() : Optional.of(NO_RESPONSE);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
+import io.stretchc.compiler.compile.OriginalStart;
 
 /** Builds the request that recreates a consumer from its entry in a manifest. */
 public final class ConsumerRequest {
@@ -35,8 +36,7 @@ public final class ConsumerRequest {
         // A work queue has dropped the acknowledged messages, and accepts no other deliver policy than "all".
         long start = startSequence(consumer, config.path(DELIVER_POLICY).asText());
         if (start > 0 && !stream.isWorkQueue()) {
-            config.put(DELIVER_POLICY, "by_start_sequence").put("opt_start_seq", start);
-            config.remove("opt_start_time");
+            OriginalStart.startAt(config, start);
         }
         return request.toString();
     }

@@ -34,7 +34,7 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
         var edits = new EditedLines(
                 Objects.requireNonNull(before.document()),
                 Objects.requireNonNull(after.document()),
-                Objects.requireNonNull(after.topology()).source().streams());
+                Objects.requireNonNull(after.topology()).source().streamEntries());
         String baseline = before.hash();
         var findings = new ArrayList<Finding>();
         for (Warning warning : diff.warnings()) {

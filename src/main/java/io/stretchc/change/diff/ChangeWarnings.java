@@ -93,6 +93,25 @@ final class ChangeWarnings {
             }
         }
         streamsByDeletingChanges.forEach((changes, names) -> add(new WarningCause.StreamLimitsLowered(names, changes)));
+        checkDeletions(streams);
+    }
+
+    private void checkDeletions(List<StreamChange> streams) {
+        List<String> deleted = streams.stream()
+                .filter(stream -> stream.kind() == StreamChange.Kind.DELETED)
+                .map(StreamChange::path)
+                .toList();
+        if (!deleted.isEmpty()) {
+            add(new WarningCause.StreamsDeleted(deleted));
+        }
+        for (StreamChange stream : streams) {
+            List<ConsumerChange> reset = stream.consumers().stream()
+                    .filter(consumer -> consumer.kind().losesPosition())
+                    .toList();
+            if (!reset.isEmpty()) {
+                add(new WarningCause.ConsumerPositionsLost(stream.path(), reset));
+            }
+        }
     }
 
     private void checkClusterName(String name, String newName) {
@@ -178,7 +197,8 @@ final class ChangeWarnings {
      */
     static Optional<Warning> seedRouteWarning(List<ServerChange> servers, ClusterModel cluster) {
         boolean isSwitched = servers.stream()
-                .anyMatch(server -> server.cluster().equals(cluster.name()) && server.changesSetting("cluster.authorization"));
+                .anyMatch(server ->
+                        server.cluster().equals(cluster.name()) && server.changesSetting("cluster.authorization"));
         return isSwitched && cluster.routes().size() < cluster.servers().size()
                 ? Optional.of(new Warning(new WarningCause.RouteAuthorizationWithSeeds()))
                 : Optional.empty();

@@ -5,6 +5,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.StreamPath;
+import io.stretchc.recovery.plan.ConsumerDifference;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the total size of these replicas; 0 without a snapshot
  * @param observed whether its peers are known from a snapshot
  * @param settings the settings that differ, except for the number of replicas
+ * @param consumers the declared consumers that change
  * @param definition what a new stream stores, and where; null for other kinds of change
  */
 public record StreamChange(
@@ -30,16 +32,20 @@ public record StreamChange(
         @JsonProperty("bytes") long bytes,
         @JsonProperty("observed") boolean observed,
         @JsonProperty("settings") List<SettingChange> settings,
+        @JsonProperty("consumers") List<ConsumerChange> consumers,
         @JsonProperty("definition") @Nullable Definition definition) {
     /** Whether a stream is added, removed or changed. */
     public enum Kind {
         @JsonProperty("new")
         NEW,
-        /** The stream is no longer declared. Only the operator deletes a stream. */
+        /** The stream is no longer declared. It keeps running. */
         @JsonProperty("gone")
         GONE,
         @JsonProperty("changed")
-        CHANGED
+        CHANGED,
+        /** The stream is declared absent. */
+        @JsonProperty("deleted")
+        DELETED
     }
 
     /** The sites that a stream leaves, and those where it can be afterwards. */
@@ -70,9 +76,17 @@ public record StreamChange(
         return StreamPath.of(account, name);
     }
 
+    StreamChange withConsumers(List<ConsumerDifference> differences) {
+        List<ConsumerChange> changes =
+                differences.stream().map(ConsumerChange::of).toList();
+        return new StreamChange(
+                account, name, kind, replicas, leaving, move, copies, bytes, observed, settings, changes, definition);
+    }
+
     boolean hasDifference() {
         return kind != Kind.CHANGED
                 || !settings.isEmpty()
+                || !consumers.isEmpty()
                 || !leaving.isEmpty()
                 || replicas.before() != replicas.after();
     }

@@ -7,6 +7,7 @@ import io.stretchc.change.survival.RaftGroup;
 import io.stretchc.change.survival.RaftGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.compile.StreamEdit;
@@ -21,6 +22,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.StreamPath;
+import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,11 +31,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +67,7 @@ final class StreamComparison {
     }
 
     /**
-     * Returns the declared streams that change, in the order of the topology; then those that are no longer declared;
+     * Returns the declared streams that change, in the order of the topology; then those that are deleted or no longer declared;
      * then the undeclared ones that must leave a server.
      */
     List<StreamChange> streams() {
@@ -80,33 +86,69 @@ final class StreamComparison {
             RaftGroup to = Objects.requireNonNull(newGroups.get(id));
             boolean isNew = before == null ? state == null : oldSpec == null;
             if (isNew) {
-                changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas()), define(stream, to)));
+                changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas()), define(stream, to))
+                        .withConsumers(ConsumerDifference.ofNewStream(stream)));
             } else if (oldSpec == null) {
                 List<SettingChange> settings = liveDifferences(Objects.requireNonNull(state), stream);
-                changes.add(observedChange(state, stream.replicas(), null, to.servers(), settings));
+                changes.add(observedChange(state, stream.replicas(), null, to.servers(), settings)
+                        .withConsumers(ConsumerDifference.findAll(state, stream, List.of())));
             } else {
                 RaftGroup from = Objects.requireNonNull(oldGroups.get(id));
                 List<SettingChange> settings = settingChanges(oldSpec, stream, state);
                 changes.add(
                         state == null || state.members().isEmpty()
                                 ? declaredChange(oldSpec, stream, from, to, settings)
+                                        .withConsumers(ConsumerDifference.between(oldSpec, stream))
                                 : observedChange(
-                                        state,
-                                        stream.replicas(),
-                                        withRemovedServers(from.servers()),
-                                        to.servers(),
-                                        settings));
+                                                state,
+                                                stream.replicas(),
+                                                withRemovedServers(from.servers()),
+                                                to.servers(),
+                                                settings)
+                                        .withConsumers(ConsumerDifference.findAll(
+                                                state, stream, ConsumerEdit.droppedSettings(oldSpec, stream))));
             }
         });
+        Set<StreamId> absent = absentStreams(after);
+        absent.forEach(id -> findDeletion(id, old.get(id), states.get(id)).ifPresent(changes::add));
         old.forEach((id, stream) -> {
-            if (!newSpecs.containsKey(id)) {
+            if (!newSpecs.containsKey(id) && !absent.contains(id)) {
                 changes.add(addedOrRemoved(id, Kind.GONE, new Replicas(stream.replicas(), 0), null));
             }
         });
         changes.removeIf(c -> !c.hasDifference());
-        states.keySet().removeIf(id -> old.containsKey(id) || newSpecs.containsKey(id));
+        states.keySet().removeIf(id -> old.containsKey(id) || newSpecs.containsKey(id) || absent.contains(id));
         changesOfUndeclared(states.values()).forEach(changes::add);
         return changes;
+    }
+
+    /** Without a snapshot, a stream that is newly declared absent may exist, whether it was declared before or not. */
+    private Optional<StreamChange> findDeletion(
+            StreamId id, @Nullable StreamSpec oldSpec, @Nullable StreamState state) {
+        boolean mayExist = snapshot == null
+                ? !absentStreams(Objects.requireNonNull(before)).contains(id)
+                : state != null;
+        int declaredReplicas = oldSpec == null ? 0 : oldSpec.replicas();
+        var replicas =
+                new Replicas(state == null ? declaredReplicas : state.config().replicas(), 0);
+        return mayExist ? Optional.of(addedOrRemoved(id, Kind.DELETED, replicas, null)) : Optional.empty();
+    }
+
+    private static Set<StreamId> absentStreams(ResolvedTopology topology) {
+        return topology.source().absentStreams().stream()
+                .map(StreamId::of)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns the running streams that a topology does not mention, each as {@code ACCOUNT/STREAM}. */
+    static List<String> findUndeclared(ClusterSnapshot snapshot, ResolvedTopology topology) {
+        Set<StreamId> declared =
+                topology.source().streamEntries().stream().map(StreamId::of).collect(Collectors.toSet());
+        return snapshot.streams().stream()
+                .filter(stream -> !declared.contains(StreamId.of(stream)))
+                .map(stream -> StreamPath.of(snapshot.accountName(stream.account()), stream.name()))
+                .sorted()
+                .toList();
     }
 
     /** Returns the undeclared streams that must leave a server, judged by the tags in their observed configuration. */
@@ -150,16 +192,16 @@ final class StreamComparison {
                 0,
                 /* observed= */ false,
                 List.of(),
+                List.of(),
                 definition);
     }
 
-    /** A stream with neither subjects nor origins listens on its own name. */
     private StreamChange.Definition define(StreamSpec stream, RaftGroup group) {
         List<String> origins =
                 stream.config().origins().stream().map(StreamSpec.Origin::name).toList();
-        List<String> subjects = stream.config().subjects();
+
         return new StreamChange.Definition(
-                subjects.isEmpty() && origins.isEmpty() ? List.of(stream.name().text()) : subjects,
+                stream.storedSubjects(),
                 origins,
                 after.source().placementTags(stream),
                 after.backbone().sitesOf(group.servers()));
@@ -188,6 +230,7 @@ final class StreamComparison {
                 0,
                 /* observed= */ false,
                 settings,
+                List.of(),
                 null);
     }
 
@@ -226,6 +269,7 @@ final class StreamComparison {
                 bytes,
                 /* observed= */ true,
                 settings,
+                List.of(),
                 null);
     }
 

@@ -82,6 +82,7 @@ public record TopologyComparison(
                 changedStandbys,
                 accounts,
                 streams,
+                List.of(),
                 lifecycle,
                 survivalBefore,
                 survivalAfter,
@@ -90,7 +91,8 @@ public record TopologyComparison(
 
     /** Compares the servers of the backbone only. */
     public List<ServerChange> servers(ResolvedTopology before, ResolvedTopology after) {
-        return ServerComparison.forRollout(compiler, reloads, before.backbone(), after.backbone()).servers();
+        return ServerComparison.forRollout(compiler, reloads, before.backbone(), after.backbone())
+                .servers();
     }
 
     /** Compares the configurations that regular servers run with a topology. */
@@ -111,10 +113,9 @@ public record TopologyComparison(
         for (ClusterModel cluster : after.leafClusters()) {
             ClusterModel old = findLeafCluster(before, cluster.name());
             if (old != null) {
-                ServerComparison.byMeaning(compiler, reloads, old, cluster)
-                        .servers().stream()
-                                .filter(s -> s.effect() != Effect.NONE)
-                                .forEach(s -> changed.add(s.name()));
+                ServerComparison.byMeaning(compiler, reloads, old, cluster).servers().stream()
+                        .filter(s -> s.effect() != Effect.NONE)
+                        .forEach(s -> changed.add(s.name()));
             }
         }
         return changed;
@@ -168,6 +169,7 @@ public record TopologyComparison(
                 0,
                 List.of(),
                 streams,
+                StreamComparison.findUndeclared(snapshot, after),
                 List.of(),
                 survivalBefore,
                 survivalAfter,
@@ -194,6 +196,7 @@ public record TopologyComparison(
                 runningVersion,
                 servers,
                 0,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

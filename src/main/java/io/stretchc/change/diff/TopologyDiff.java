@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedStandbys the number of configurations of standby servers that differ
  * @param accounts the changed settings of accounts, by cluster
  * @param streams the streams that change
+ * @param undeclaredStreams the running streams that the topology does not mention, which are no difference
  * @param lifecycle the changed keys of {@code lifecycle}
  * @param before what the cluster survives before the change
  * @param after what it survives after the change
@@ -33,6 +34,7 @@ public record TopologyDiff(
         int changedStandbys,
         List<Accounts> accounts,
         List<StreamChange> streams,
+        List<String> undeclaredStreams,
         List<LifecycleChange> lifecycle,
         SurvivalTable before,
         SurvivalTable after,
@@ -107,6 +109,7 @@ public record TopologyDiff(
                 changedStandbys,
                 accounts,
                 streams,
+                undeclaredStreams,
                 lifecycle,
                 before,
                 after,
@@ -116,7 +119,17 @@ public record TopologyDiff(
     private TopologyDiff with(List<ServerChange> others, Stream<Warning> additionalWarnings) {
         List<Warning> all = Stream.concat(warnings.stream(), additionalWarnings).toList();
         return new TopologyDiff(
-                cluster, runningVersion, others, changedStandbys, accounts, streams, lifecycle, before, after, all);
+                cluster,
+                runningVersion,
+                others,
+                changedStandbys,
+                accounts,
+                streams,
+                undeclaredStreams,
+                lifecycle,
+                before,
+                after,
+                all);
     }
 
     /** Returns the warnings about files and variables, which matter even if nothing differs. */

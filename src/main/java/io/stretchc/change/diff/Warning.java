@@ -65,6 +65,9 @@ public record Warning(WarningCause cause) {
         ADDRESSES,
         @JsonProperty("limits")
         LIMITS,
+        /** A stream or a consumer is deleted, or a consumer is recreated. */
+        @JsonProperty("deletion")
+        DELETION,
         /** {@code validate} has a finding that it did not have before. */
         @JsonProperty("finding")
         FINDING,

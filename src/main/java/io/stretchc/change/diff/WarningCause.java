@@ -515,6 +515,84 @@ public sealed interface WarningCause {
         }
     }
 
+    /** Streams, each given as {@code account/name}, are declared absent. */
+    record StreamsDeleted(List<String> streams) implements Critical {
+        @Override
+        public Kind kind() {
+            return Kind.DELETION;
+        }
+
+        @Override
+        public String impact() {
+            return "All messages and consumers of " + named("stream", streams) + " will be permanently deleted.";
+        }
+
+        @Override
+        public String detail() {
+            return "The topology has `state: absent`. To keep a copy, run `stretchc backup` first.";
+        }
+
+        @Override
+        public String idPrefix() {
+            return "stream-deletion";
+        }
+
+        @Override
+        public List<?> facts() {
+            return streams;
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("state");
+        }
+    }
+
+    /** Consumers of a stream, which is given as {@code account/name}, are deleted or recreated. */
+    record ConsumerPositionsLost(String stream, List<ConsumerChange> consumers) implements Critical {
+        @Override
+        public Kind kind() {
+            return Kind.DELETION;
+        }
+
+        @Override
+        public String impact() {
+            List<String> names = consumers.stream().map(ConsumerChange::name).toList();
+            return Messages.format("The [position|positions] of %s on stream `%s` will be lost.", names, stream);
+        }
+
+        @Override
+        public String detail() {
+            return Messages.joinLines("""
+                    A consumer is deleted if it has `state: absent`, and recreated if nats-server cannot update a changed
+                    setting. A recreated consumer starts again from its `deliver_policy`. To keep a position, revert the change.""");
+        }
+
+        @Override
+        public String idPrefix() {
+            return "consumer-position";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(
+                    stream,
+                    consumers.stream()
+                            .map(consumer -> List.of(consumer.name(), consumer.kind(), consumer.settings()))
+                            .toList());
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("consumers");
+        }
+
+        @Override
+        public List<String> streams() {
+            return List.of(stream);
+        }
+    }
+
     /** Streams, each given as {@code account/name}, no longer tolerate the same failures. */
     record StreamToleranceLost(List<String> streams, List<ToleranceLoss> losses) implements Critical {
         @Override

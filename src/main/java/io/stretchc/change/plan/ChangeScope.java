@@ -47,7 +47,7 @@ public final class ChangeScope {
     }
 
     private void addStream(StreamId stream, ClusterSnapshot snapshot, ResolvedTopology topology) {
-        boolean isDeclared = topology.source().streams().stream()
+        boolean isDeclared = topology.source().streamEntries().stream()
                 .anyMatch(spec -> StreamId.of(spec).equals(stream));
         if (isDeclared || stream.in(snapshot).isPresent()) {
             streams.add(stream);

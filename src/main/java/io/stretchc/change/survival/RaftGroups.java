@@ -27,7 +27,8 @@ public final class RaftGroups {
         groups.add(metaGroup(cluster.hasMetaGroup() ? ServerModel.names(cluster.voters()) : List.of()));
         for (StreamSpec stream : topology.source().streams()) {
             StreamSpec.Config config = stream.config();
-            boolean directReads = config.allowDirect() || (config.mirror() != null && config.mirrorDirect());
+            boolean directReads = config.settings().isSet("allow_direct")
+                    || (config.mirror() != null && config.settings().isSet("mirror_direct"));
             List<Set<ServerName>> slots = placementSlots.of(topology.source().placementTags(stream));
             String account = stream.account().text();
             groups.add(

@@ -30,7 +30,7 @@ record RepresentativeStreams(ResolvedTopology topology, Map<StreamId, Integer> c
             StreamSpec.Config config = stream.config();
             boolean isUnique = !config.origins().isEmpty()
                     || originNames.contains(stream.name().text())
-                    || config.maxBytes() != null; // it competes with the others for storage
+                    || config.maxBytes() > 0; // it competes with the others for storage
             Object key = isUnique
                     ? StreamId.of(stream)
                     : Arrays.asList(

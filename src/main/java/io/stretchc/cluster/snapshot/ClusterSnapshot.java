@@ -134,6 +134,11 @@ public record ClusterSnapshot(
                 servers, group, streams.stream().map(s -> mapMembers(s, mapper)).toList());
     }
 
+    /** Returns whether every reachable server of the cluster has reported its streams. */
+    public boolean hasAllStreamReports() {
+        return ownClusterServers().stream().noneMatch(server -> server.jetstream() == ServerState.JetStream.UNKNOWN);
+    }
+
     /** Returns a copy with the given servers, meta group and streams. */
     public ClusterSnapshot with(List<ServerState> newServers, MetaGroup newMeta, List<StreamState> newStreams) {
         return new ClusterSnapshot(cluster, domain, newServers, newMeta, newStreams, gaps, accounts);

@@ -110,6 +110,12 @@ public record StreamState(
         return now.replicas().stream().mapToLong(value).reduce(0, Math::max);
     }
 
+    public Optional<ConsumerState> consumer(String consumerName) {
+        return consumers.stream()
+                .filter(consumer -> consumer.name().equals(consumerName))
+                .findFirst();
+    }
+
     public boolean hasMember(ServerName server) {
         return members.stream().anyMatch(m -> m.is(server));
     }

@@ -44,7 +44,7 @@ public final class DeclaredStreamIndex {
         return find(stream.account(), stream.name());
     }
 
-    Optional<StreamSpec> find(String account, String name) {
+    public Optional<StreamSpec> find(String account, String name) {
         return Optional.ofNullable(streams.get(List.of(account, name)));
     }
 

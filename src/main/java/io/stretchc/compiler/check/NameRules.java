@@ -8,6 +8,8 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
+import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import java.util.HashMap;
@@ -59,13 +61,26 @@ final class NameRules implements Rule {
         });
         String streamRemedy = "Use letters, digits, `_` and `-`. A stream name must be a single subject token.";
         var streams = new NameRegistry(diagnostics, "stream", STREAM_NAME, streamRemedy);
-        Path.ROOT.child("streams").forEachItem(source.streams(), (stream, path) -> {
+        Path.ROOT.child("streams").forEachItem(source.streamEntries(), (stream, path) -> {
             String name = stream.name().text();
             streams.checkSyntax(name, path.child("name"));
             String message = Messages.format("""
                     Stream `%s` is declared twice.""", stream.qualifiedName());
             streams.registerUnique(Code.TP101, stream.account() + " " + name, path.child("name"), message);
+            checkConsumers(stream, path, diagnostics);
         });
+    }
+
+    private static void checkConsumers(StreamSpec stream, Path streamPath, Diagnostics diagnostics) {
+        var names = new NameRegistry(diagnostics, "consumer", STREAM_NAME, PLAIN_NAME_REMEDY);
+        streamPath
+                .child("consumers")
+                .forEachItem(
+                        stream.consumers(),
+                        (consumer, path) -> names.register(
+                                Code.TP101,
+                                consumer.name(),
+                                path.child(consumer.settings().keyOf(ConsumerSpec.DURABLE_NAME))));
     }
 
     private static void checkServers(ClusterModel cluster, Diagnostics diagnostics) {

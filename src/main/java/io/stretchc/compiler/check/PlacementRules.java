@@ -44,7 +44,7 @@ final class PlacementRules implements Rule {
                 checkPlacement(placement, candidates, topology, path, diagnostics);
             }
         });
-        Path.ROOT.child("streams").forEachItem(source.streams(), (stream, path) -> {
+        source.streamsByPath().forEach((path, stream) -> {
             PlacementCandidates candidates = byPlacement.get(stream.placement());
             if (candidates != null) {
                 checkStream(stream, candidates, source, path, diagnostics);

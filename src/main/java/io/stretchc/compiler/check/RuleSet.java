@@ -33,6 +33,7 @@ public final class RuleSet {
             new RouteRules(),
             new PlacementRules(),
             new StreamRules(),
+            new ConsumerRules(),
             new SubjectRules(),
             new StorageRules(),
             new LimitRules(),

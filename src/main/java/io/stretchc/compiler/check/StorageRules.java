@@ -18,7 +18,7 @@ import io.stretchc.platform.text.Messages;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -52,15 +52,10 @@ final class StorageRules implements Rule {
         if (!storesAreLimited) {
             return;
         }
-        Path.ROOT.child("streams").forEachItem(topology.source().streams(), (stream, path) -> {
+        topology.source().streamsByPath().forEach((path, stream) -> {
             StreamSpec.Config config = stream.config();
-            boolean bounded = Stream.of(
-                            config.mirror(),
-                            config.maxMsgs(),
-                            config.maxBytes(),
-                            config.maxAge(),
-                            config.maxMsgsPerSubject())
-                    .anyMatch(Objects::nonNull);
+            boolean bounded = Stream.of("mirror", "max_msgs", "max_bytes", "max_age", "max_msgs_per_subject", "sealed")
+                    .anyMatch(config.settings()::isStated);
             if (config.storage().equals("file") && config.retention().equals("limits") && !bounded) {
                 diagnostics.add(Code.ST108, path.child("name"), """
                         Stream `%s` has no limits. If it fills `max_file_store`, its servers reject writes for all
@@ -112,10 +107,10 @@ final class StorageRules implements Rule {
                 .filter(s -> lost == null || !lost.equals(s.site()))
                 .toList();
         var capacity = new StoreCapacity(survivors);
-        List<StreamSpec> streams = topology.source().streams();
-        for (int i = 0; i < streams.size(); i++) {
-            StreamSpec stream = streams.get(i);
-            long maxBytes = Bytes.limitOrZero(stream.config().maxBytes());
+        for (Map.Entry<Path, StreamSpec> entry :
+                topology.source().streamsByPath().entrySet()) {
+            StreamSpec stream = entry.getValue();
+            long maxBytes = stream.config().maxBytes();
             if (maxBytes == 0 || !stream.config().storage().equals("file")) {
                 continue;
             }
@@ -126,7 +121,7 @@ final class StorageRules implements Rule {
                 StoreCapacity.Shortage shortage = shortages.get(0);
                 List<ServerName> full =
                         shortages.stream().map(StoreCapacity.Shortage::server).toList();
-                Path path = Path.ROOT.child("streams").at(i).child("max_bytes");
+                Path path = entry.getKey().child("max_bytes");
                 String opening = lost == null ? "Stream" : "If site " + Messages.quote(lost) + " is lost, stream";
                 Code code = lost == null ? Code.ST107 : Code.ST105;
                 long needed = shortage.needed();
@@ -180,17 +175,16 @@ final class StorageRules implements Rule {
             return;
         }
         BigInteger reserved = BigInteger.ZERO;
-        List<StreamSpec> streams = source.streams();
-        for (int i = 0; i < streams.size(); i++) {
-            StreamSpec stream = streams.get(i);
+        for (Map.Entry<Path, StreamSpec> entry : source.streamsByPath().entrySet()) {
+            StreamSpec stream = entry.getValue();
             if (!stream.account().equals(account.name())
                     || !stream.config().storage().equals(storage)) {
                 continue;
             }
-            long maxBytes = Bytes.limitOrZero(stream.config().maxBytes());
+            long maxBytes = stream.config().maxBytes();
             reserved = reserved.add(BigInteger.valueOf(maxBytes).multiply(BigInteger.valueOf(stream.replicas())));
             if (maxBytes > 0 && reserved.compareTo(BigInteger.valueOf(limit.count())) > 0) {
-                Path streamPath = Path.ROOT.child("streams").at(i).child("max_bytes");
+                Path streamPath = entry.getKey().child("max_bytes");
                 var link = new Link(streamPath, "this stream exceeds the limit");
                 diagnostics.add(Code.ST104, path, link, """
                         Stream `%s` does not fit in its account: the account's streams reserve %s bytes of %s

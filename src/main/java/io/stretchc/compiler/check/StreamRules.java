@@ -1,93 +1,100 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.SettingConstraint;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountName;
-import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import java.util.List;
-import java.util.Optional;
 
 /** Checks for combinations of stream settings that nats-server rejects or that lose messages. */
 final class StreamRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
-        List<StreamSpec> streams = topology.source().streams();
-        Path.ROOT.child("streams").forEachItem(streams, (stream, path) -> {
-            var config = stream.config();
+        Topology source = topology.source();
+        List<StreamSpec> streams = source.streams();
+        source.streamsByPath().forEach((path, stream) -> {
             if (stream.account().equals(AccountName.GLOBAL)) {
-                checkGlobalAccountHasJetStream(topology.source().access(), path.child("account"), diagnostics);
+                checkGlobalAccountHasJetStream(source.access(), path.child("account"), diagnostics);
             }
-            String name = Messages.quote(stream.qualifiedName());
-            if (config.mirror() != null) {
-                checkMirror(config, name, path, diagnostics);
+            var checks = new ApiSettingChecks(
+                    "Stream " + Messages.quote(stream.qualifiedName()),
+                    stream.config().settings(),
+                    path,
+                    diagnostics);
+            checks.checkConstraints(SettingConstraint.OF_STREAMS);
+            checks.checkExtra(SettingTable.STREAM, source.cluster().version());
+            checkRanges(stream, checks);
+            checkPlacementCluster(source.cluster().name(), checks);
+            checkDuplicateWindow(checks);
+            checkOrigins(stream.config(), path, diagnostics);
+            if (!topology.doubts().hasErrorAt(path.child("subjects"))) {
+                checkBucketSubjects(stream, path, diagnostics);
             }
-            Long maxPerSubject = config.maxMsgsPerSubject();
-            if (config.discardNewPerSubject()
-                    && !(config.discard().equals("new") && maxPerSubject != null && maxPerSubject > 0)) {
-                diagnostics.add(Code.ST101, path.child("discard_new_per_subject"), """
-                        Stream %s cannot be created: `discard_new_per_subject` requires `discard: new` and a
-                        per-subject limit.
-
-                        Set `discard: new` and `max_msgs_per_subject`.""", name);
-            }
-            if (config.mirror() != null) {
-                checkOrigin(config.mirror(), path.child("mirror"), diagnostics);
-            }
-            path.child("sources")
-                    .forEachItem(
-                            config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, diagnostics));
-            checkDuplicateWindow(config, name, path, diagnostics);
-            checkBucketSubjects(stream, path, diagnostics);
             checkMirroredWorkQueue(stream, streams, path, diagnostics);
-            if (config.allowRollup() && config.denyPurge()) {
-                reportConflict(
-                        path.child("allow_rollup"),
-                        "Stream " + name,
-                        "both `deny_purge` and `allow_rollup`",
-                        diagnostics);
-            }
         });
     }
 
-    private static void checkMirror(StreamSpec.Config config, String name, Path path, Diagnostics diagnostics) {
-        String subject = "Stream " + name;
-        if (!config.subjects().isEmpty()) {
-            reportConflict(path.child("subjects"), subject, "both `mirror` and `subjects`", diagnostics);
+    private static void checkRanges(StreamSpec stream, ApiSettingChecks checks) {
+        DeclaredSettings settings = checks.settings();
+        checks.checkMinimum("max_age", "100ms");
+        checks.checkMinimum("duplicate_window", "100ms");
+        checks.checkMinimum("subject_delete_marker_ttl", "1s");
+        if (settings.number("max_msg_size") > Integer.MAX_VALUE) {
+            checks.reject(
+                    "max_msg_size",
+                    "its messages must be limited to less than 2 GiB",
+                    "Lower the limit, or remove it.");
         }
-        if (!config.sources().isEmpty()) {
-            reportConflict(path.child("sources"), subject, "both `mirror` and `sources`", diagnostics);
-        }
-        if (config.firstSeq() != null) {
-            reportConflict(path.child("first_seq"), subject, "both `mirror` and `first_seq`", diagnostics);
+        if (settings.isSet("persist_mode") && stream.replicas() > 1) {
+            checks.reject(
+                    "persist_mode",
+                    "`persist_mode: async` allows only one replica",
+                    "Remove it, or set `replicas: 1`.");
         }
     }
 
+    private static void checkPlacementCluster(String cluster, ApiSettingChecks checks) {
+        String named = checks.settings().text(StreamRequest.PLACEMENT_CLUSTER);
+        if (!named.isEmpty() && !named.equals(cluster)) {
+            checks.reject(
+                    StreamRequest.PLACEMENT_CLUSTER,
+                    Messages.format("it belongs in cluster `%s`, but this topology describes `%s`", named, cluster),
+                    "Declare it in the topology of that cluster.");
+        }
+    }
+
+    private static void checkOrigins(StreamSpec.Config config, Path path, Diagnostics diagnostics) {
+        StreamSpec.Origin mirror = config.mirror();
+        if (mirror != null) {
+            checkOrigin(mirror, path.child("mirror"), diagnostics);
+        }
+        path.child("sources").forEachItem(config.sources(), (source, at) -> checkOrigin(source, at, diagnostics));
+    }
+
     private static void checkOrigin(StreamSpec.Origin origin, Path path, Diagnostics diagnostics) {
-        String subject = "The mirror or source " + Messages.quote(origin.name());
-        if (origin.filterSubject() != null && origin.hasSubjectTransforms()) {
-            reportConflict(
-                    path.child("subject_transforms"),
-                    subject,
-                    "both `filter_subject` and `subject_transforms`",
-                    diagnostics);
-        }
-        if (origin.domain() != null && origin.external() != null) {
-            reportConflict(path.child("external"), subject, "both `domain` and `external`", diagnostics);
-        }
+        var checks = new ApiSettingChecks(
+                "The mirror or source " + Messages.quote(origin.name()), origin.settings(), path, diagnostics);
+        checks.checkConstraints(SettingConstraint.OF_ORIGINS);
+        checks.checkTimes(SettingTable.ORIGIN);
     }
 
     /** A work queue deletes the messages that a mirror has read, as if a worker had consumed them (2.10.27, 2.15.3). */
     private static void checkMirroredWorkQueue(
             StreamSpec stream, List<StreamSpec> streams, Path path, Diagnostics diagnostics) {
         StreamSpec.Origin mirrored = stream.config().mirror();
-        if (mirrored == null || mirrored.domain() != null || mirrored.external() != null) {
+        if (mirrored == null || !mirrored.isLocal()) {
             return;
         }
         boolean mirrorsWorkQueue = streams.stream()
@@ -148,31 +155,27 @@ final class StreamRules implements Rule {
      * nats-server rejects a window above {@code max_age} with "duplicates window can not be larger then max age" (2.9
      * to 2.15). An age of zero means no limit.
      */
-    private static void checkDuplicateWindow(
-            StreamSpec.Config config, String name, Path path, Diagnostics diagnostics) {
-        Optional<Age> window = Optional.ofNullable(config.duplicateWindow()).flatMap(Age::parse);
-        Optional<Age> age =
-                Optional.ofNullable(config.maxAge()).flatMap(Age::parse).filter(a -> !a.isZero());
-        if (window.isPresent() && age.isPresent() && window.get().compareTo(age.get()) > 0) {
-            var link = new Link(path.child("max_age"), "`max_age` set here");
-            diagnostics.add(
-                    Code.ST101,
-                    path.child("duplicate_window"),
-                    link,
-                    """
-                    Stream %s cannot be created: `duplicate_window` (`%s`) exceeds `max_age` (`%s`).
+    private static void checkDuplicateWindow(ApiSettingChecks checks) {
+        DeclaredSettings settings = checks.settings();
+        long window = settings.number("duplicate_window");
+        long age = settings.number("max_age");
+        if (age > 0 && window > age) {
+            String ageKey = settings.keyOf("max_age");
+            var link = new Link(checks.pathOf("max_age"), Messages.quote(ageKey) + " set here");
+            checks.diagnostics()
+                    .add(
+                            Code.ST101,
+                            checks.pathOf("duplicate_window"),
+                            link,
+                            """
+                    %s cannot be created: `duplicate_window` (`%s`) exceeds `%s` (`%s`).
 
-                    Lower `duplicate_window` to at most `max_age`.""",
-                    name,
-                    config.duplicateWindow(),
-                    config.maxAge());
+                    Lower `duplicate_window` to at most `%s`.""",
+                            checks.subject(),
+                            ConfNormalizer.formatNanos(window),
+                            ageKey,
+                            ConfNormalizer.formatNanos(age),
+                            ageKey);
         }
-    }
-
-    private static void reportConflict(Path path, String subject, String setting, Diagnostics diagnostics) {
-        diagnostics.add(Code.ST101, path, """
-    %s cannot have %s.
-
-    Remove one of the two.""", subject, setting);
     }
 }

@@ -19,13 +19,12 @@ final class SubjectRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         checkSyntax(diagnostics);
-        List<StreamSpec> streams = topology.source().streams();
+
         Map<AccountName, SubjectTrie<Path>> claimed = new HashMap<>();
-        Path.ROOT.child("streams").forEachItem(streams, (stream, path) -> {
+        topology.source().streamsByPath().forEach((path, stream) -> {
             var trie = claimed.computeIfAbsent(stream.account(), a -> new SubjectTrie<>());
             if (stream.config().subjects().isEmpty()
-                    && stream.config().mirror() == null
-                    && stream.config().sources().isEmpty()) {
+                    && stream.config().origins().isEmpty()) {
                 claimSubject(stream, stream.name().text(), path.child("name"), trie, diagnostics);
             }
             path.child("subjects").forEachItem(stream.config().subjects(), (subject, subjectPath) -> {
@@ -41,7 +40,7 @@ final class SubjectRules implements Rule {
      * Reports subjects that nats-server allows only for streams with {@code no_ack} or with one replica (2.10 to 2.15).
      */
     private static void checkServerSubjects(StreamSpec stream, String subject, Path path, Diagnostics diagnostics) {
-        if (!stream.config().noAck() && overlapsServerSubjects(subject)) {
+        if (!stream.config().settings().isSet("no_ack") && overlapsServerSubjects(subject)) {
             diagnostics.add(
                     Code.ST102,
                     path,
@@ -116,6 +115,11 @@ final class SubjectRules implements Rule {
                     }
                 }
                 case "stream", "service", "subjects" -> checkSubject(text, path, diagnostics);
+                case "filter_subject", "filter_subjects", "deliver_subject" -> {
+                    if (!text.isEmpty() && !path.segments().contains("metadata")) {
+                        checkSubject(text, path, diagnostics);
+                    }
+                }
                 case "to" -> {
                     if (path.segments().contains("imports")) {
                         checkSubject(text, path, diagnostics);

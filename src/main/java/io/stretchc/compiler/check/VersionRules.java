@@ -4,8 +4,12 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.SourceDocument;
+import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
@@ -13,6 +17,7 @@ import io.stretchc.language.topology.UserSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
+import io.stretchc.release.SettingSupport;
 import java.util.Optional;
 
 /** Checks settings against the declared nats-server version. */
@@ -67,9 +72,7 @@ final class VersionRules implements Rule {
         var gate = new VersionGate(version, diagnostics);
         diagnostics.document().visitScalars((key, valuePath, text) -> checkValue(key, text, valuePath, gate));
         topology.clusters().forEach(cluster -> checkNoAuthUser(cluster, gate));
-        Path.ROOT
-                .child("streams")
-                .forEachItem(source.streams(), (stream, streamPath) -> checkStream(stream.config(), streamPath, gate));
+        source.streamsByPath().forEach((streamPath, stream) -> checkStream(stream, streamPath, gate));
     }
 
     /** Returns false if the command line overrides the version of the document with another one. */
@@ -105,29 +108,41 @@ final class VersionRules implements Rule {
         }
     }
 
-    private static void checkStream(StreamSpec.Config config, Path path, VersionGate gate) {
-        if (!config.compression().equals("none")) {
-            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("compression"));
-        }
-        if (config.firstSeq() != null) {
-            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("first_seq"));
-        }
-        if (config.subjectTransform() != null) {
-            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("subject_transform"));
-        }
-        if (!config.metadata().isEmpty()) {
-            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("metadata"));
-        }
-        if (config.mirror() != null) {
-            checkOrigin(config.mirror(), path.child("mirror"), gate);
-        }
-        path.child("sources")
-                .forEachItem(config.sources(), (source, sourcePath) -> checkOrigin(source, sourcePath, gate));
+    private static void checkStream(StreamSpec stream, Path path, VersionGate gate) {
+        checkSettings(stream.config().settings(), SettingTable.STREAM, path, gate);
+        path.child("consumers").forEachItem(stream.consumers(), (consumer, consumerPath) -> {
+            if (consumer.presence() == Presence.PRESENT) {
+                checkConsumer(consumer.settings(), consumerPath, gate);
+            }
+        });
     }
 
-    private static void checkOrigin(StreamSpec.Origin origin, Path path, VersionGate gate) {
-        if (origin.hasSubjectTransforms()) {
-            gate.require(ServerFact.STREAM_SETTINGS_OF_2_10, path.child("subject_transforms"));
+    private static void checkConsumer(DeclaredSettings settings, Path path, VersionGate gate) {
+        checkSettings(settings, SettingTable.CONSUMER, path, gate);
+        if (settings.text("priority_policy").equals("prioritized")) {
+            gate.require(ServerFact.API_LEVEL_2, path.child("priority_policy"), "The policy `prioritized`");
+        }
+        if (settings.text("ack_policy").equals("flow_control")) {
+            gate.require(ServerFact.API_LEVEL_4, path.child("ack_policy"), "The policy `flow_control`");
+        }
+    }
+
+    private static void checkSettings(DeclaredSettings settings, SettingTable table, Path parent, VersionGate gate) {
+        for (ApiSetting setting : table.settings()) {
+            String name = setting.name();
+            if (!settings.isSet(name) || settings.isImplied(name)) {
+                continue;
+            }
+            Path path = parent.child(settings.keyOf(name));
+            if (!SettingSupport.exists(setting, gate.declared())) {
+                gate.report(
+                        SettingSupport.firstVersion(setting), path, "The setting " + Messages.quote(path.segment()));
+            } else if (setting.type() == ApiSetting.Type.BLOCK) {
+                settings.blocks(name).forEach(block -> checkSettings(block, setting.fields(), path, gate));
+            } else if (setting.type() == ApiSetting.Type.BLOCKS) {
+                path.forEachItem(
+                        settings.blocks(name), (block, at) -> checkSettings(block, setting.fields(), at, gate));
+            }
         }
     }
 
@@ -139,13 +154,16 @@ final class VersionRules implements Rule {
 
         void require(ServerFact feature, Path path, String subject) {
             if (!feature.isTrueFor(declared)) {
-                ServerVersion first = feature.since();
-                String since = first.patch() == 0 ? first.major() + "." + first.minor() : first.toString();
-                diagnostics.add(Code.TP107, path, """
-                        %s requires nats-server %s or later, but the cluster runs %s.
-
-                        Remove it, or upgrade the servers and update `cluster.server_version`.""", subject, since, declared);
+                report(feature.since(), path, subject);
             }
+        }
+
+        void report(ServerVersion first, Path path, String subject) {
+            String since = first.patch() == 0 ? first.major() + "." + first.minor() : first.toString();
+            diagnostics.add(Code.TP107, path, """
+                    %s requires nats-server %s or later, but the cluster runs %s.
+
+                    Remove it, or upgrade the servers and update `cluster.server_version`.""", subject, since, declared);
         }
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.BiPredicate;
  * changed it since, and the record is void.
  */
 public final class OriginalPlacement {
-    private static final String ORIGINAL_PREFIX = "stretchc.former_";
+    static final String ORIGINAL_PREFIX = "stretchc.former_";
     private static final String ASSIGNED_PREFIX = "stretchc.given_";
     /** The prefix of the metadata keys that nats-server writes itself (2.11 and later). */
     private static final String SERVER_PREFIX = "_nats.";

@@ -2,6 +2,8 @@ package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.conf.ConfNumbers;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +26,6 @@ public record SettingChange(
     private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,17}");
     private static final Pattern SIZE_SETTING =
             Pattern.compile("(max_(memory|file)(_store)?|max_payload|max_pending|max_bytes|max_msg_size)$");
-    private static final Pattern DURATION_SETTING = Pattern.compile("(max_age|duplicate_window)$");
 
     /** Returns the change of a setting whose path contains no name that a user chose. */
     public static SettingChange changed(String name, String before, String after) {
@@ -50,13 +51,21 @@ public record SettingChange(
         if (number && SIZE_SETTING.matcher(name).find()) {
             return ConfNumbers.formatSize(Long.parseLong(value));
         }
-        if (number && DURATION_SETTING.matcher(name).find()) {
-            return ConfNumbers.formatInLargestUnit(
-                    Long.parseLong(value),
-                    List.of(1_000_000, 1000, 60, 60, 24),
-                    List.of("ns", "ms", "s", "m", "h", "d"));
-        }
-        return value;
+        return hasDurations() ? NUMBER.matcher(value).replaceAll(nanos -> formatNanos(nanos.group())) : value;
+    }
+
+    /** Returns whether this is a duration of a stream or consumer, or a list of them, in nanoseconds. */
+    private boolean hasDurations() {
+        boolean isBlockField = name.startsWith("consumer_limits.");
+        return SettingTable.findInAny(isBlockField ? StreamSettings.key(name) : name)
+                .filter(setting ->
+                        setting.type() == ApiSetting.Type.DURATION || setting.type() == ApiSetting.Type.DURATIONS)
+                .isPresent();
+    }
+
+    private static String formatNanos(String nanos) {
+        return ConfNumbers.formatInLargestUnit(
+                Long.parseLong(nanos), List.of(1_000_000, 1000, 60, 60, 24), List.of("ns", "ms", "s", "m", "h", "d"));
     }
 
     /** Describes the change, as in {@code `max_payload` becomes `2MB`}. */

@@ -6,72 +6,49 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.JetStreamDomain;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.text.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Finds the values that must change for a stream to match its declaration. {@code plan}, {@code drift} and {@code diff}
  * all use it. It ignores the placement and the number of replicas.
  *
- * <p>A value that the topology states is always compared, even if it is the default. For an omitted key there are two
- * rules. Limits, policies, the description, the mirror, sources and their filters, {@code republish} and {@code
- * subject_transform} return to their defaults. Every other setting keeps the value that the server has, unless it was
+ * <p>A value that the topology states is always compared, even if it is the default. For an omitted key, the {@link
+ * SettingTable} says whether the setting returns to its default or keeps the value that the server has, unless it was
  * {@linkplain #droppedSettings dropped} from the topology.
  */
 public final class StreamEdit {
-    private static final String DESCRIPTION = "description";
     private static final String SUBJECTS = "subjects";
-    private static final String COMPRESSION = "compression";
     private static final String DUPLICATE_WINDOW = "duplicate_window";
-    private static final String FIRST_SEQ = "first_seq";
-    private static final String MIRROR_DIRECT = "mirror_direct";
     private static final String FILTER = "filter_subject";
     private static final String TRANSFORMS = "subject_transforms";
     private static final String EXTERNAL = "external";
 
-    private static final List<String> RESET_IF_OMITTED = Stream.concat(
-                    StreamSettings.LIMITS.stream(),
-                    Stream.of("retention", "storage", "discard", "republish", "subject_transform"))
-            .toList();
+    /** The duplicate window of a stream without origins and without a shorter {@code max_age}, in nanoseconds. */
+    public static final long DEFAULT_DUPLICATE_WINDOW = Duration.ofMinutes(2).toNanos();
 
-    private static final List<String> FLAGS = List.of(
-            "allow_direct",
-            "allow_rollup_hdrs",
-            "deny_delete",
-            "deny_purge",
-            "discard_new_per_subject",
-            MIRROR_DIRECT,
-            "no_ack");
-
-    private static final Pattern DOMAIN_API = Pattern.compile("\\$JS\\.[^.]+\\.API");
-    private static final long DEFAULT_DUPLICATE_WINDOW = Duration.ofMinutes(2).toNanos();
     private static final JsonNode ABSENT = MissingNode.getInstance();
 
     private final StreamSpec spec;
-    private final Collection<String> dropped;
+    private final SettingTargets targets;
     private final StreamSettings current;
     private final StreamSettings declared;
-    private final StreamSettings target;
-    private final List<String> stated;
-    private final SortedSet<String> compared = new TreeSet<>();
 
     private StreamEdit(String config, StreamSpec spec, Collection<String> dropped) {
         this.spec = spec;
-        this.dropped = dropped;
-        current = new StreamSettings(config);
-        target = new StreamSettings(config);
-        declared = declaration(spec);
-        stated = spec.config().statedKeys().stream().map(StreamRequest::apiName).toList();
+        targets = new SettingTargets(config, spec.config().settings(), declaration(spec), dropped);
+        current = targets.current();
+        declared = targets.declared();
     }
 
     /**
@@ -86,7 +63,7 @@ public final class StreamEdit {
 
     /** Returns the changes between two declarations of a stream. */
     public static List<StreamSettingChange> between(StreamSpec before, StreamSpec after) {
-        return changes(StreamRequest.of(before, List.of()), after, droppedSettings(before, after));
+        return changes(declaration(before).toJson(), after, droppedSettings(before, after));
     }
 
     /**
@@ -94,8 +71,8 @@ public final class StreamEdit {
      * unchanged.
      */
     public static List<String> droppedSettings(StreamSpec before, StreamSpec after) {
-        SortedSet<String> settings = optionalSettings(declaration(before));
-        settings.removeAll(optionalSettings(declaration(after)));
+        SortedSet<String> settings = optionalSettings(before);
+        settings.removeAll(optionalSettings(after));
         return List.copyOf(settings);
     }
 
@@ -106,87 +83,61 @@ public final class StreamEdit {
         return settings.toJson();
     }
 
-    private static StreamSettings declaration(StreamSpec spec) {
-        return new StreamSettings(StreamRequest.of(spec, List.of()));
+    /** Returns the change that seals a stream which was created from its declaration. */
+    public static StreamSettingChange sealing() {
+        return StreamSettingChange.of(StreamRequest.SEALED, BooleanNode.FALSE, BooleanNode.TRUE);
     }
 
-    private static SortedSet<String> optionalSettings(StreamSettings declaration) {
-        var settings = new TreeSet<>(declaration.metadataSettings());
-        Stream.concat(FLAGS.stream(), Stream.of(SUBJECTS, COMPRESSION, DUPLICATE_WINDOW))
-                .filter(declaration::has)
-                .forEach(settings::add);
+    private static StreamSettings declaration(StreamSpec spec) {
+        return new StreamSettings(StreamRequest.configuration(spec, List.of()));
+    }
+
+    private static SortedSet<String> optionalSettings(StreamSpec spec) {
+        StreamSettings declaration = declaration(spec);
+        SortedSet<String> settings = SettingTargets.optionalSettings(
+                SettingTable.STREAM, spec.config().settings(), declaration);
+        Stream.of(SUBJECTS, DUPLICATE_WINDOW).filter(declaration::has).forEach(settings::add);
         Stream.concat(declaration.sourceSettings().stream(), Stream.of(StreamRequest.MIRROR))
-                .forEach(origin -> Stream.of(TRANSFORMS, EXTERNAL)
+                .forEach(origin -> SettingTable.ORIGIN.namesResetIfDropped().stream()
                         .filter(field -> declaration.get(origin).findValue(field) != null)
                         .forEach(field -> settings.add(origin + "." + field)));
         return settings;
     }
 
     private List<StreamSettingChange> findChanges() {
-        RESET_IF_OMITTED.forEach(setting -> setTarget(setting, declared.get(setting)));
-        FLAGS.forEach(flag -> setTargetIfManaged(flag, BooleanNode.FALSE));
-        setTargetIfManaged(COMPRESSION, TextNode.valueOf("none"));
-        setTargetIfManaged(FIRST_SEQ, ABSENT);
-        mergeDescription();
-        mergeMetadata();
+        for (ApiSetting setting : SettingTable.STREAM.settings()) {
+            String name = setting.name();
+            if (setting.omitted() == ApiSetting.Omitted.RESET) {
+                targets.set(name, declared.get(name));
+            } else if (setting.omitted() == ApiSetting.Omitted.KEEP && targets.isManaged(name)) {
+                targets.setDeclaredOr(name, setting.defaultValue());
+            }
+        }
+        targets.setCommonTargets(SettingTable.STREAM);
         mergeMirror();
         mergeSources();
         mergeSubjects();
         mergeDuplicateWindow();
-        return compared.stream()
-                .filter(setting -> !StreamSettings.areEquivalent(setting, current.get(setting), target.get(setting)))
-                .map(setting -> StreamSettingChange.of(setting, current.get(setting), target.get(setting)))
-                .toList();
-    }
-
-    private void setTarget(String setting, JsonNode value) {
-        compared.add(setting);
-        target.set(setting, value);
-    }
-
-    private void setTargetIfManaged(String setting, JsonNode defaultValue) {
-        if (declared.has(setting)) {
-            setTarget(setting, declared.get(setting));
-        } else if (stated.contains(setting) || dropped.contains(setting)) {
-            setTarget(setting, defaultValue);
-        }
-    }
-
-    /** A topology must not contain a description that looks like a secret, so omitting it does not remove it. */
-    private void mergeDescription() {
-        String text = current.get(DESCRIPTION).asText();
-        boolean undeclarable = Secrets.looksLikeSecret(text)
-                || text.equals(JsonRedaction.PLACEHOLDER)
-                || JsonRedaction.PLACEHOLDER.equals(spec.config().description());
-        if (declared.has(DESCRIPTION) || !undeclarable) {
-            setTarget(DESCRIPTION, declared.get(DESCRIPTION));
-        }
-    }
-
-    private void mergeMetadata() {
-        dropped.stream()
-                .filter(setting -> StreamSettings.field(setting).equals(StreamSettings.METADATA))
-                .forEach(setting -> setTarget(setting, ABSENT));
-        declared.metadataSettings().forEach(setting -> setTarget(setting, declared.get(setting)));
+        return targets.changes();
     }
 
     private void mergeMirror() {
         JsonNode mirror = declared.get(StreamRequest.MIRROR);
         StreamSpec.Origin origin = spec.config().mirror();
         if (origin != null) {
-            setTarget(
+            targets.set(
                     StreamRequest.MIRROR,
                     mergeOrigin(StreamRequest.MIRROR, current.get(StreamRequest.MIRROR), mirror, origin));
         } else if (current.has(StreamRequest.MIRROR)) {
-            setTarget(StreamRequest.MIRROR, ABSENT);
-            setTarget(MIRROR_DIRECT, BooleanNode.FALSE); // nats-server refuses it without a mirror
+            targets.set(StreamRequest.MIRROR, ABSENT);
+            targets.set("mirror_direct", BooleanNode.FALSE); // nats-server refuses it without a mirror
         }
     }
 
     private void mergeSources() {
         current.sourceSettings().stream()
                 .filter(setting -> !declared.has(setting))
-                .forEach(setting -> setTarget(setting, ABSENT));
+                .forEach(setting -> targets.set(setting, ABSENT));
         declared.sourceSettings().forEach(this::mergeSourcesNamed);
     }
 
@@ -220,7 +171,7 @@ public final class StreamEdit {
             JsonNode source = unpaired.isEmpty() ? ABSENT : unpaired.remove(0);
             merged.add(mergeOrigin(setting, source, requests.get(i), origins.get(i)));
         }
-        setTarget(setting, StreamSettings.asValue(merged));
+        targets.set(setting, StreamSettings.asValue(merged));
     }
 
     /** Gives a mirror or source its declared fields, and keeps the others. */
@@ -229,39 +180,44 @@ public final class StreamEdit {
             return request;
         }
         ObjectNode merged = existing.deepCopy();
-        var fields = new ArrayList<>(List.of("name", "opt_start_seq", "opt_start_time", FILTER));
-        // nats-server refuses a filter together with transforms
-        if (origin.subjectTransforms() != null || request.has(FILTER) || dropped.contains(setting + "." + TRANSFORMS)) {
-            fields.add(TRANSFORMS);
-        }
-        if (managesExternal(setting, existing, request, origin)) {
-            fields.add(EXTERNAL);
-        }
-        fields.stream()
+        SettingTable.ORIGIN.settings().stream()
+                .filter(field -> isManaged(setting, field, existing, origin))
+                .map(ApiSetting::name)
                 .filter(field -> !StreamSettings.areEquivalent(field, existing.path(field), request.path(field)))
                 .forEach(field -> StreamSettings.setField(merged, field, request.path(field)));
         return merged;
     }
 
-    /** {@code domain} declares only the API prefix, and omitting it removes only a prefix that names a domain. */
-    private boolean managesExternal(String setting, JsonNode existing, JsonNode request, StreamSpec.Origin origin) {
-        String api = existing.path(EXTERNAL).path("api").asText();
-        if (origin.domain() != null) {
-            return !api.equals(request.path(EXTERNAL).path("api").asText());
-        }
-        return origin.external() != null
-                || DOMAIN_API.matcher(api).matches()
-                || dropped.contains(setting + "." + EXTERNAL);
+    /** Returns whether the topology decides on a field of an existing mirror or source. */
+    private boolean isManaged(String setting, ApiSetting field, JsonNode existing, StreamSpec.Origin origin) {
+        DeclaredSettings stated = origin.settings();
+        boolean isStatedOrDropped = stated.isStated(field.name()) || targets.isDropped(setting + "." + field.name());
+        return switch (field.name()) {
+            // nats-server refuses a filter together with transforms
+            case TRANSFORMS -> isStatedOrDropped || stated.isSet(FILTER);
+            // `domain` declares only the API prefix, and omitting it removes only a prefix that names a domain
+            case EXTERNAL -> {
+                Optional<String> domain = JetStreamDomain.ofApiPrefix(
+                        existing.path(EXTERNAL).path("api").asText());
+                yield stated.isSet("domain")
+                        ? !domain.equals(Optional.of(stated.text("domain")))
+                        : isStatedOrDropped || domain.isPresent();
+            }
+            default -> isStatedOrDropped || field.omitted() == ApiSetting.Omitted.RESET;
+        };
     }
 
     /** nats-server gives a stream without subjects, mirror and sources its name as the subject. */
     private void mergeSubjects() {
-        setTargetIfManaged(SUBJECTS, ABSENT);
-        boolean hadInput = current.has(SUBJECTS)
-                || current.has(StreamRequest.MIRROR)
-                || !current.sourceSettings().isEmpty();
-        if (hadInput && !target.has(SUBJECTS) && spec.config().origins().isEmpty()) {
-            setTarget(
+        if (targets.isManaged(SUBJECTS)) {
+            targets.setDeclaredOr(SUBJECTS, ABSENT);
+        }
+        boolean hadInput =
+                current.has(SUBJECTS) || current.has(StreamRequest.MIRROR) || current.has(StreamSettings.SOURCES);
+        if (hadInput
+                && !targets.target().has(SUBJECTS)
+                && spec.config().origins().isEmpty()) {
+            targets.set(
                     SUBJECTS,
                     JsonNodeFactory.instance.arrayNode().add(spec.name().text()));
         }
@@ -270,16 +226,16 @@ public final class StreamEdit {
     /** nats-server rejects a duplicate window above {@code max_age}, so an undeclared window shrinks with it. */
     private void mergeDuplicateWindow() {
         if (declared.has(DUPLICATE_WINDOW)) {
-            setTarget(DUPLICATE_WINDOW, declared.get(DUPLICATE_WINDOW));
+            targets.set(DUPLICATE_WINDOW, declared.get(DUPLICATE_WINDOW));
             return;
         }
-        boolean reset = stated.contains(DUPLICATE_WINDOW) || dropped.contains(DUPLICATE_WINDOW);
-        if (reset && current.has(DUPLICATE_WINDOW)) {
-            setTarget(DUPLICATE_WINDOW, LongNode.valueOf(DEFAULT_DUPLICATE_WINDOW));
+        if (targets.isManaged(DUPLICATE_WINDOW) && current.has(DUPLICATE_WINDOW)) {
+            targets.set(DUPLICATE_WINDOW, LongNode.valueOf(DEFAULT_DUPLICATE_WINDOW));
         }
+        StreamSettings target = targets.target();
         if (target.has("max_age")
                 && target.get(DUPLICATE_WINDOW).asLong() > target.get("max_age").asLong()) {
-            setTarget(DUPLICATE_WINDOW, target.get("max_age"));
+            targets.set(DUPLICATE_WINDOW, target.get("max_age"));
         }
     }
 }

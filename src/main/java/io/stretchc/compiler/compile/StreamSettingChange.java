@@ -3,6 +3,8 @@ package io.stretchc.compiler.compile;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
@@ -12,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * One value of a stream that an update changes.
+ * One value of a stream or consumer that an update changes.
  *
  * @param setting a field of the JetStream API, {@code metadata.KEY} or {@code sources.NAME}
  * @param before the old value as JSON, redacted if it looks like a secret; empty if the setting is absent
@@ -22,8 +24,6 @@ public record StreamSettingChange(
         @JsonProperty("setting") String setting,
         @JsonProperty("before") @Stored(mayBeEmpty = true) String before,
         @JsonProperty("after") @Stored(mayBeEmpty = true) String after) {
-    private static final List<String> BLOCKS =
-            List.of(StreamRequest.MIRROR, StreamSettings.SOURCES, "republish", "subject_transform");
 
     static StreamSettingChange of(String setting, JsonNode before, JsonNode after) {
         return new StreamSettingChange(setting, json(redacted(setting, before)), json(after));
@@ -76,7 +76,7 @@ public record StreamSettingChange(
         JsonNode old = JsonText.parseOrMissing(before);
         JsonNode wanted = newValue();
         String kind = field().equals(StreamSettings.SOURCES) ? StreamSettings.SOURCES + ".*" : setting;
-        if (!BLOCKS.contains(field()) || !old.isObject() || !wanted.isObject()) {
+        if (!old.isObject() || !wanted.isObject()) {
             return List.of(detail(setting, kind, old, wanted));
         }
         var names = new TreeSet<String>();
@@ -89,7 +89,10 @@ public record StreamSettingChange(
     }
 
     private static SettingChange detail(String name, String kind, JsonNode old, JsonNode wanted) {
-        if (old.isArray() && wanted.isArray()) {
+        boolean isOrdered = SettingTable.findInAny(name)
+                .filter(known -> known.type() == ApiSetting.Type.DURATIONS)
+                .isPresent();
+        if (old.isArray() && wanted.isArray() && !isOrdered) {
             return new SettingChange(name, kind, How.CHANGED, itemsOnlyIn(old, wanted), itemsOnlyIn(wanted, old));
         }
         return new SettingChange(name, kind, classify(old, wanted), text(old), text(wanted));

@@ -4,26 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.platform.json.JsonResult;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.platform.json.JsonText;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
- * The configuration of a stream as a mutable set of named settings. A setting is a field of the JetStream API, except
+ * The configuration of a stream or consumer as a mutable set of named settings. A setting is a field of the JetStream API, except
  * that each metadata key ({@code metadata.KEY}) and each source ({@code sources.NAME}) is a setting of its own.
  */
 public final class StreamSettings {
     static final String METADATA = "metadata";
     static final String SOURCES = "sources";
-
-    /** Settings for which 0 and -1 both mean no limit. */
-    static final List<String> LIMITS =
-            List.of("max_age", "max_bytes", "max_msgs", "max_msgs_per_subject", "max_msg_size", "max_consumers");
 
     private static final JsonNode ABSENT = MissingNode.getInstance();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -32,7 +25,11 @@ public final class StreamSettings {
 
     /** Reads a configuration in the JSON of the JetStream API. */
     public StreamSettings(String json) {
-        config = StreamRequest.parse(json);
+        this(StreamRequest.parse(json));
+    }
+
+    StreamSettings(ObjectNode config) {
+        this.config = config;
     }
 
     /** The field of the API that holds a setting. */
@@ -46,10 +43,11 @@ public final class StreamSettings {
     }
 
     /** The value of a setting, or a missing node. Several sources of the same name are one value, an array. */
-    JsonNode get(String setting) {
+    public JsonNode get(String setting) {
         return switch (field(setting)) {
             case METADATA -> config.path(METADATA).path(key(setting));
-            case SOURCES -> asValue(sources(key(setting)));
+            case SOURCES -> setting.equals(SOURCES) ? config.path(SOURCES) : asValue(sources(key(setting)));
+            case StreamRequest.PLACEMENT_CLUSTER -> config.path("placement").path("cluster");
             default -> config.path(setting);
         };
     }
@@ -59,6 +57,7 @@ public final class StreamSettings {
         switch (field(setting)) {
             case METADATA -> setField(config.withObjectProperty(METADATA), key(setting), value);
             case SOURCES -> setSources(key(setting), value);
+            case StreamRequest.PLACEMENT_CLUSTER -> setField(config.withObjectProperty("placement"), "cluster", value);
             default -> setField(config, setting, value);
         }
     }
@@ -137,58 +136,8 @@ public final class StreamSettings {
         return JsonText.toLine(config);
     }
 
-    /** Returns whether two values mean the same to nats-server, which omits or fills in defaults and ignores order. */
+    /** Returns whether two values of a setting mean the same to nats-server. */
     static boolean areEquivalent(String setting, JsonNode first, JsonNode second) {
-        return field(setting).equals(METADATA)
-                ? first.equals(second)
-                : normalized(setting, first).equals(normalized(setting, second));
-    }
-
-    /** Returns a string that is equal for equivalent values, and empty for the default. */
-    private static String normalized(String name, JsonNode value) {
-        if (value.isObject()) {
-            var fields = new TreeMap<String, String>();
-            value.properties()
-                    .forEach(field -> fields.put(field.getKey(), normalized(field.getKey(), field.getValue())));
-            fields.values().removeIf(String::isEmpty);
-            return fields.isEmpty() ? "" : JsonResult.line(fields);
-        }
-        if (value.isArray()) {
-            List<String> items = value.valueStream()
-                    .map(item -> normalized(name, item))
-                    .sorted()
-                    .toList();
-            return items.isEmpty() ? "" : JsonResult.line(items);
-        }
-        if (value.isNumber()) {
-            return value.bigIntegerValue().signum() > 0 ? value.asText() : "";
-        }
-        if (value.isTextual()) {
-            return normalizedText(name, value.asText());
-        }
-        return value.asBoolean() ? "true" : "";
-    }
-
-    /** Returns the string value that means the same as an absent field. */
-    private static String defaultText(String name) {
-        return switch (name) {
-            case "compression" -> "none";
-            case "retention" -> "limits";
-            case "storage" -> "file";
-            case "discard" -> "old";
-            case "src" -> ">";
-            default -> "";
-        };
-    }
-
-    private static String normalizedText(String name, String text) {
-        if (!name.equals("opt_start_time")) {
-            return text.equals(defaultText(name)) ? "" : text;
-        }
-        try {
-            return OffsetDateTime.parse(text).toInstant().toString();
-        } catch (DateTimeParseException e) {
-            return text;
-        }
+        return field(setting).equals(METADATA) ? first.equals(second) : ApiValues.areEquivalent(setting, first, second);
     }
 }

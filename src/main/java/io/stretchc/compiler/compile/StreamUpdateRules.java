@@ -1,11 +1,13 @@
 package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.SettingConstraint;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -14,34 +16,14 @@ public final class StreamUpdateRules {
     private static final List<String> RETENTION_LIMITS =
             List.of("max_age", "max_bytes", "max_msgs", "max_msgs_per_subject");
 
-    /** Flags that nats-server never switches off again. */
-    private static final List<String> PERMANENT_FLAGS = List.of("deny_delete", "deny_purge");
-
     /** Settings that nats-server overrides on a sealed stream. */
     private static final List<String> FIXED_WHEN_SEALED = List.of("max_age", "discard", "allow_rollup_hdrs");
-
-    /** Settings that nats-server refuses together. A setting counts when it is not at its default. */
-    private static final List<List<String>> EXCLUSIVE = List.of(
-            List.of("deny_purge", "allow_rollup_hdrs"),
-            List.of("discard", "allow_msg_counter"),
-            List.of("retention", "allow_msg_counter"),
-            List.of("discard", "allow_msg_schedules"),
-            List.of(StreamSettings.SOURCES, "allow_msg_schedules"));
-
-    /** Pairs of a setting and another one that it requires. */
-    private static final List<List<String>> DEPENDENT = List.of(
-            List.of("discard_new_per_subject", "discard"),
-            List.of("discard_new_per_subject", "max_msgs_per_subject"),
-            List.of("subject_delete_marker_ttl", "allow_rollup_hdrs"),
-            List.of("allow_msg_schedules", "allow_rollup_hdrs"));
 
     private StreamUpdateRules() {}
 
     /** Returns whether this version accepts the change for an existing stream. */
     public static boolean accepts(SettingChange change, ServerVersion version) {
         return switch (StreamSettings.field(change.name())) {
-            case "storage", "first_seq" -> false;
-            case "deny_delete", "deny_purge" -> change.after().equals("true");
             case "retention" ->
                 ServerFact.RETENTION_CHANGES.isTrueFor(version)
                         && !change.before().equals("workqueue")
@@ -49,8 +31,20 @@ public final class StreamUpdateRules {
             case StreamRequest.MIRROR -> promotesMirror(change) && ServerFact.MIRRORS_PROMOTED.isTrueFor(version);
             case "max_consumers" -> ServerFact.CONSUMER_LIMIT_CHANGES.isTrueFor(version);
             case "republish" -> ServerFact.REPUBLISH_CHANGES.isTrueFor(version);
-            default -> true;
+            default ->
+                switch (updateOf(change)) {
+                    case ALWAYS -> true;
+                    case ENABLE -> change.after().equals("true");
+                    case NEVER -> false;
+                };
         };
+    }
+
+    private static ApiSetting.Update updateOf(SettingChange change) {
+        return SettingTable.STREAM
+                .find(StreamSettings.field(change.name()))
+                .map(ApiSetting::update)
+                .orElse(ApiSetting.Update.ALWAYS);
     }
 
     /** Returns a clause for each conflict between the changes and the other settings of the stream. */
@@ -58,28 +52,28 @@ public final class StreamUpdateRules {
         var result = new StreamSettings(StreamEdit.apply(config, changes));
         List<String> changed = changes.stream().map(StreamSettingChange::field).toList();
         var reasons = new ArrayList<String>();
-        if (result.has("sealed")) {
+        if (new StreamSettings(config).has(StreamRequest.SEALED)) {
             FIXED_WHEN_SEALED.stream()
                     .filter(changed::contains)
                     .forEach(setting -> reasons.add(Messages.quote(setting) + " of a sealed stream cannot change"));
         }
-        for (List<String> pair : EXCLUSIVE) {
-            if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && isSet(result, pair.get(1))) {
+        for (SettingConstraint constraint : SettingConstraint.OF_STREAMS) {
+            String first = constraint.first().setting();
+            String second = constraint.second().setting();
+            boolean isReported = !reasons.isEmpty() && first.equals(StreamRequest.SEALED);
+            if ((changed.contains(first) || changed.contains(second))
+                    && !isReported
+                    && constraint.isViolatedBy(result::get)) {
                 reasons.add(
-                        describe(result, pair.get(0)) + " cannot be combined with " + describe(result, pair.get(1)));
-            }
-        }
-        for (List<String> pair : DEPENDENT) {
-            if (!Collections.disjoint(pair, changed) && isSet(result, pair.get(0)) && !isSet(result, pair.get(1))) {
-                reasons.add(describe(result, pair.get(0)) + " requires a non-default value of "
-                        + Messages.quote(pair.get(1)));
+                        switch (constraint.relation()) {
+                            case EXCLUDES ->
+                                describe(result, first) + " cannot be combined with " + describe(result, second);
+                            case REQUIRES ->
+                                describe(result, first) + " requires a non-default value of " + Messages.quote(second);
+                        });
             }
         }
         return reasons;
-    }
-
-    private static boolean isSet(StreamSettings settings, String field) {
-        return field.equals(StreamSettings.SOURCES) ? !settings.sourceSettings().isEmpty() : settings.has(field);
     }
 
     private static String describe(StreamSettings settings, String field) {
@@ -94,7 +88,7 @@ public final class StreamUpdateRules {
 
     /** Returns whether no later update can take the change back. */
     public static boolean isPermanent(SettingChange change) {
-        return promotesMirror(change) || PERMANENT_FLAGS.contains(change.name());
+        return promotesMirror(change) || updateOf(change) == ApiSetting.Update.ENABLE;
     }
 
     /**

@@ -99,9 +99,8 @@ public record LabOperator(
                         account.withOnlyContexts().users()))
                 .toList();
         var access = new Access(declared, List.of(), settings(), null);
-        List<StreamSpec> streams = source.streams().stream()
-                .map(stream -> new StreamSpec(
-                        stream.name(), idOf(stream.account()), stream.replicas(), stream.placement(), stream.config()))
+        List<StreamSpec> streams = source.streamEntries().stream()
+                .map(stream -> stream.withId(idOf(stream.account()), stream.name()))
                 .toList();
         return topology.withStreams(streams).withAccess(access);
     }

@@ -93,7 +93,7 @@ public enum Code {
     PL114(ERROR, "Fallback has the same tags as its placement"),
     PL115(WARNING, "No fallback can replace a lost server"),
     PL116(WARNING, "Streams can lose quorum if a site fails"),
-    ST101(ERROR, "Conflicting stream settings"),
+    ST101(ERROR, "Invalid settings of a stream or consumer"),
     ST102(ERROR, "Invalid subject"),
     ST103(ERROR, "Overlapping stream subjects"),
     ST104(WARNING, "Streams exceed the account's storage limit"),
@@ -102,6 +102,8 @@ public enum Code {
     ST107(WARNING, "Reservations exceed the servers' storage"),
     ST108(HINT, "Unlimited stream can fill the servers"),
     ST109(WARNING, "Mirror consumes a work queue"),
+    ST110(ERROR, "Known setting in `extra` of a stream or consumer"),
+    ST111(WARNING, "Unknown setting in `extra` of a stream or consumer"),
     DU101(WARNING, "Acknowledged messages can be lost on power failure");
 
     private final Severity severity;

@@ -115,12 +115,7 @@ public record SchemaCheck(TopologySchema schema) {
         String fix = NameSuggester.findClosest(key, known)
                 .map(m -> "Did you mean " + Messages.quote(m) + "?")
                 .orElse("Valid keys: " + String.join(", ", known) + ".");
-        if (key.equals("consumers")
-                && at.parent() != null
-                && at.parent().segment().equals("streams")) {
-            fix = "stretchc does not manage consumers. Remove the key, and create them in the application or with"
-                    + " `nats consumer add`.";
-        }
+
         String name = at.parent() == null ? "the file" : Messages.quote(formatPath(at));
         diagnostics.add(Code.SC101, keyPath, "Unknown key `%s` in %s.\n\n%s", key, name, fix);
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record SchemaWording(SchemaViolation violation, String name) {
     private static final int MAX_EXAMPLES = 3;
     private static final String REMOVE_STREAM_SETTING =
-            "Remove it. Buckets do not support all stream settings, and `history` and `ttl` apply only to buckets.";
+            "Remove it. A bucket has no `name` or `subjects`, and keys such as `history` and `ttl` apply only to buckets.";
 
     Code code() {
         return switch (violation.keyword()) {

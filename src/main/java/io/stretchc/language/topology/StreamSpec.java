@@ -1,89 +1,106 @@
 package io.stretchc.language.topology;
 
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.StreamPath;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A stream as declared in the topology.
  *
  * @param placement where its replicas may be placed; null for anywhere
+ * @param consumers its declared consumers, including those that must not exist
  */
 public record StreamSpec(
         StreamName name,
         AccountName account,
+        Presence presence,
         int replicas,
         @Nullable PlacementName placement,
-        Config config) {
-    /**
-     * The other fields of a JetStream stream configuration. Null means the server's default.
-     *
-     * @param statedKeys the keys that are written in the topology, to tell an explicit default from an omitted key
-     */
-    public record Config(
-            @Nullable String description,
-            List<String> subjects,
-            String retention,
-            String storage,
-            String discard,
-            boolean discardNewPerSubject,
-            @Nullable Long maxMsgs,
-            @Nullable Bytes maxBytes,
-            @Nullable String maxAge,
-            @Nullable Long maxMsgsPerSubject,
-            @Nullable Bytes maxMsgSize,
-            @Nullable Long maxConsumers,
-            @Nullable String duplicateWindow,
-            String compression,
-            boolean allowDirect,
-            boolean mirrorDirect,
-            boolean allowRollup,
-            boolean denyDelete,
-            boolean denyPurge,
-            boolean noAck,
-            @Nullable Long firstSeq,
-            @Nullable Origin mirror,
-            List<Origin> sources,
-            @Nullable Rewrite republish,
-            @Nullable Rewrite subjectTransform,
-            SortedMap<String, String> metadata,
-            SortedSet<String> statedKeys) {
+        Config config,
+        List<ConsumerSpec> consumers) {
+
+    /** The other settings of the stream, with accessors for those that many rules need. */
+    public record Config(DeclaredSettings settings) {
+        public List<String> subjects() {
+            return JsonText.texts(settings.get("subjects"));
+        }
+
+        public String retention() {
+            return settings.text("retention");
+        }
+
+        public String storage() {
+            return settings.text("storage");
+        }
+
+        /** Returns the size limit; 0 if there is none. */
+        public long maxBytes() {
+            return Math.max(0, settings.number("max_bytes"));
+        }
+
+        public @Nullable Origin mirror() {
+            return settings.blocks("mirror").stream()
+                    .map(Origin::new)
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        public List<Origin> sources() {
+            return settings.blocks("sources").stream().map(Origin::new).toList();
+        }
 
         /** Returns the mirrored stream, or else the sources. */
         public List<Origin> origins() {
-            return mirror == null ? sources : List.of(mirror);
+            Origin mirror = mirror();
+            return mirror == null ? sources() : List.of(mirror);
+        }
+
+        /** Returns the value of a field of {@code consumer_limits}; 0 if it is not stated. */
+        public long consumerLimit(String name) {
+            return settings.get("consumer_limits").path(name).asLong();
         }
     }
 
-    /**
-     * The stream that a mirror or source copies.
-     *
-     * @param subjectTransforms null if the key is omitted; an empty list declares that there are none
-     */
-    public record Origin(
-            String name,
-            @Nullable Long startSeq,
-            @Nullable String startTime,
-            @Nullable String filterSubject,
-            @Nullable String domain,
-            @Nullable List<Rewrite> subjectTransforms,
-            @Nullable External external) {
-        /** Returns whether at least one subject transform is declared. */
-        public boolean hasSubjectTransforms() {
-            return subjectTransforms != null && !subjectTransforms.isEmpty();
+    /** The stream that a mirror or source copies. */
+    public record Origin(DeclaredSettings settings) {
+        public String name() {
+            return settings.text("name");
+        }
+
+        /** Returns whether it is in the same account and JetStream domain as the stream that copies it. */
+        public boolean isLocal() {
+            return !settings.isSet("domain") && !settings.isSet("external");
         }
     }
-
-    /** The subject prefixes under which a stream of another account is imported. */
-    public record External(@Nullable String api, @Nullable String deliver) {}
-
-    /** A subject transform, or the {@code republish} rule of a stream. */
-    public record Rewrite(@Nullable String src, String dest, boolean headersOnly) {}
 
     /** Returns {@code ACCOUNT/STREAM}, or only the name if the stream lacks its account. */
     public String qualifiedName() {
         return StreamPath.of(account.text(), name.text());
+    }
+
+    /** Returns the subjects that the stream stores. Without subjects and origins, that is its name. */
+    public List<String> storedSubjects() {
+        List<String> subjects = config.subjects();
+        return subjects.isEmpty() && config.origins().isEmpty() ? List.of(name.text()) : subjects;
+    }
+
+    /** Returns the consumers that must exist. */
+    public List<ConsumerSpec> presentConsumers() {
+        return consumers.stream()
+                .filter(consumer -> consumer.presence() == Presence.PRESENT)
+                .toList();
+    }
+
+    public Optional<ConsumerSpec> consumer(String consumerName) {
+        return consumers.stream()
+                .filter(consumer -> consumer.name().equals(consumerName))
+                .findFirst();
+    }
+
+    public StreamSpec withId(AccountName otherAccount, StreamName otherName) {
+        return new StreamSpec(otherName, otherAccount, presence, replicas, placement, config, consumers);
     }
 }

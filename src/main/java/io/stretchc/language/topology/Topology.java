@@ -1,7 +1,10 @@
 package io.stretchc.language.topology;
 
+import io.stretchc.language.diag.Path;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * holds what the user wrote; the compiler resolves inherited and derived settings.
  *
  * @param leafAccount the account that leaf nodes without credentials join
+ * @param streamEntries the streams in the order of the file, including those that must not exist
  * @param accepted the codes of the warnings and hints that the user has accepted
  */
 public record Topology(
@@ -19,7 +23,7 @@ public record Topology(
         List<Placement> placements,
         Access access,
         @Nullable AccountName leafAccount,
-        List<StreamSpec> streams,
+        List<StreamSpec> streamEntries,
         List<LeafCluster> leafClusters,
         @Nullable GatewaySpec gateway,
         Tls tls,
@@ -27,6 +31,30 @@ public record Topology(
         List<String> accepted) {
     /** The only {@code verify} invariant that a topology can accept: that servers run the compiled configurations. */
     public static final String RUNNING_CONFIGURATION_CODE = "IV108";
+
+    /** Returns the streams that must exist. */
+    public List<StreamSpec> streams() {
+        return streamsThatAre(Presence.PRESENT);
+    }
+
+    /** Returns the streams that must not exist. */
+    public List<StreamSpec> absentStreams() {
+        return streamsThatAre(Presence.ABSENT);
+    }
+
+    private List<StreamSpec> streamsThatAre(Presence presence) {
+        return streamEntries.stream()
+                .filter(stream -> stream.presence() == presence)
+                .toList();
+    }
+
+    /** Returns the streams that must exist by their paths in the file, in its order. */
+    public Map<Path, StreamSpec> streamsByPath() {
+        var streams = new LinkedHashMap<Path, StreamSpec>();
+        Path.ROOT.child("streams").forEachItem(streamEntries, (stream, path) -> streams.put(path, stream));
+        streams.values().removeIf(stream -> stream.presence() == Presence.ABSENT);
+        return streams;
+    }
 
     public Optional<Site> site(@Nullable SiteName name) {
         return sites.stream().filter(s -> s.name().equals(name)).findFirst();
@@ -60,7 +88,7 @@ public record Topology(
     }
 
     public Topology withSites(List<Site> newSites) {
-        return withSitesAndStreams(newSites, streams);
+        return withSitesAndStreams(newSites, streamEntries);
     }
 
     public Topology withAccess(Access otherAccess) {
@@ -71,7 +99,7 @@ public record Topology(
                 placements,
                 otherAccess,
                 leafAccount,
-                streams,
+                streamEntries,
                 leafClusters,
                 gateway,
                 tls,

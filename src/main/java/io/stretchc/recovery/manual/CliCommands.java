@@ -1,5 +1,6 @@
 package io.stretchc.recovery.manual;
 
+import io.stretchc.compiler.compile.ConsumerRequests;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
@@ -91,9 +92,33 @@ public final class CliCommands {
 
     /** Creates a stream by a raw request, because the CLI has no options for some settings. */
     public String createStream(StreamId stream, String config) {
-        String subject = "$JS.API.STREAM.CREATE." + stream.name();
-        return "nats " + requestCommand(subject, config) + " "
-                + ShellWord.joinQuoted(contextOption(stream.account()), subject, Messages.escapeControlsInJson(config));
+        return request(stream.account(), "$JS.API.STREAM.CREATE." + stream.name(), config);
+    }
+
+    public String createConsumer(StreamId stream, String consumer, String config) {
+        return request(
+                stream.account(),
+                ConsumerRequests.subject(stream.name(), consumer),
+                ConsumerRequests.creating(stream.name(), config));
+    }
+
+    /** Gives a consumer the pause of a configuration, or ends its pause if that has none. */
+    public String pauseConsumer(StreamId stream, String consumer, String config) {
+        return request(
+                stream.account(),
+                "$JS.API.CONSUMER.PAUSE." + stream.name() + "." + consumer,
+                ConsumerRequests.pausing(config));
+    }
+
+    /** Formats a {@code nats consumer} command. */
+    public String forConsumer(StreamId stream, String consumer, String subcommand) {
+        return "nats consumer " + subcommand + " "
+                + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), consumer);
+    }
+
+    private String request(String account, String subject, String payload) {
+        return "nats " + requestCommand(subject, payload) + " "
+                + ShellWord.joinQuoted(contextOption(account), subject, Messages.escapeControlsInJson(payload));
     }
 
     public static List<String> tagOptions(List<String> tags) {

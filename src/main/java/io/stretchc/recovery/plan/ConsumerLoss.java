@@ -20,6 +20,9 @@ public record ConsumerLoss(
         /** The consumer is reset to its deliver policy, so acknowledged messages may be delivered again. */
         @JsonProperty("lost")
         LOST,
+        /** The topology declares the consumer absent, so the plan deletes it. */
+        @JsonProperty("deleted")
+        DELETED,
         /** It is restored with its stream, at the position that the backup has. */
         @JsonProperty("goes_back")
         GOES_BACK,

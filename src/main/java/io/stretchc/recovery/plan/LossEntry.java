@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSequence the last sequence of that replica; messages acknowledged after it may be lost
  * @param reason the explanation, in sentences
  * @param backup the backup from which the plan restores the stream; null if there is none
- * @param deleted the messages that a change of settings deletes; null for every other entry
+ * @param deleted the messages that the plan deletes; null for every other entry
  */
 public record LossEntry(
         @JsonProperty("account") String account,
@@ -127,9 +127,12 @@ public record LossEntry(
         /** Nothing is lost, but the stream gets fewer replicas, as the topology declares. */
         @JsonProperty("fewer_replicas")
         FEWER_REPLICAS,
-        /** All replicas are alive, but the stream's new settings make nats-server delete messages. */
+        /** All replicas are alive, but new settings or the deletion of a consumer make nats-server delete messages. */
         @JsonProperty("messages_deleted")
-        MESSAGES_DELETED;
+        MESSAGES_DELETED,
+        /** The topology declares the stream absent, so the plan deletes it. */
+        @JsonProperty("stream_deleted")
+        STREAM_DELETED;
 
         /** Classifies a stream by the number of its surviving replicas and the size of its Raft group. */
         public static Impact of(int survivingReplicas, int groupSize) {

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.check.DerivedStandbys;
@@ -13,6 +14,7 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Technique;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -88,9 +90,27 @@ public record PlanInput(
     PlanInput withCredentialsForDeclaredStreams() {
         var accounts = new TreeSet<>(accountsWithoutCredentials);
         topology.source()
-                .streams()
+                .streamEntries()
                 .forEach(stream -> accounts.remove(stream.account().text()));
         return withoutCredentialsFor(accounts);
+    }
+
+    /** Returns the input as it will be once these streams are deleted. It keeps the fingerprint. */
+    PlanInput withoutStreams(List<StreamId> deleted) {
+        Set<StreamId> ids = Set.copyOf(deleted);
+        List<StreamState> remaining = snapshot.streams().stream()
+                .filter(stream -> !ids.contains(StreamId.of(stream)))
+                .toList();
+        return new PlanInput(
+                topology,
+                source,
+                snapshot.with(snapshot.servers(), snapshot.meta(), remaining),
+                fingerprint,
+                technique,
+                backups,
+                unusableBackupReasons,
+                accountsWithoutCredentials,
+                earlierSnapshot);
     }
 
     public PlanInput withEarlierSnapshot(@Nullable ClusterSnapshot earlier) {

@@ -4,14 +4,17 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,8 @@ final class PlanTitle {
         addStreams("create", action -> action.is(Trait.CREATES_STREAM) && action.backup() == null);
         addStreams("restore", action -> action.backup() != null);
         addStreams("update", this::updatesStream);
+        addStreams("delete", action -> action.is(Trait.DELETES_STREAM));
+        addConsumers();
         if (changes.isEmpty() || changes.size() > MAX_LISTED_CHANGES) {
             return Optional.empty();
         }
@@ -93,6 +98,14 @@ final class PlanTitle {
 
     private void addStreams(String verb, Predicate<Action> filter) {
         add(verb, "stream", actions.stream().filter(filter).flatMap(action -> Stream.ofNullable(action.stream())));
+    }
+
+    private void addConsumers() {
+        actions.stream()
+                .flatMap(action -> action.consumerAction().stream())
+                .collect(Collectors.groupingBy(ConsumerAction::verb, LinkedHashMap::new, Collectors.toList()))
+                .forEach((verb, group) ->
+                        add(verb, "consumer", group.stream().map(action -> action.stream() + "/" + action.consumer())));
     }
 
     /** Names a single subject, and counts several. */

@@ -171,9 +171,17 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
 
     @Override
     public PlanResult converge(Scenario.Converge scenario) {
-        var context = new PlanningContext(input.withRunningReplacements().withCredentialsForDeclaredStreams(), null);
+        PlanInput current = input.withRunningReplacements().withCredentialsForDeclaredStreams();
+        var observed = new PlanningContext(current, null);
+        List<StreamAssessment> deleted = ConvergePlanner.findStreamsToDelete(observed, scenario);
+        PlanningContext context = deleted.isEmpty()
+                ? observed
+                : new PlanningContext(
+                        current.withoutStreams(
+                                deleted.stream().map(StreamAssessment::id).toList()),
+                        null);
         Purpose purpose = scenario.restart().isEmpty() ? Purpose.CONVERGE : Purpose.CONVERGE_WITH_RESTARTS;
-        return planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario));
+        return planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario, deleted));
     }
 
     @Override

@@ -9,6 +9,8 @@ public enum WarningKind {
 
     /** New settings of a stream delete stored messages. */
     MESSAGES_DELETED,
+    /** A stream that others mirror or source is deleted. */
+    ORIGIN_DELETED,
     /** A restart loses the only replica of a stream in memory. */
     MEMORY_STREAM_LOST,
     /** A stream can miss messages of its sources while it is scaled to one replica. */

@@ -34,6 +34,11 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -459,6 +464,35 @@ record ActionCalls(
     @Override
     public Optional<Call> moveMetaLeader(MoveMetaLeader action) {
         return Optional.of(leaderCalls().transferMetaLeader(action.preferredLeaders()));
+    }
+
+    @Override
+    public Optional<Call> deleteStream(DeleteStream action) {
+        String subject = "$JS.API.STREAM.DELETE." + action.stream().name();
+        return Optional.of(new Call(subject, META_CHANGE_RETRY_INTERVAL, () -> {
+            Response response = api().request(action.stream().account(), subject, "");
+            return response.hasError(ErrorCode.STREAM_NOT_FOUND) ? response.toToleratedReply() : response.toReply();
+        }));
+    }
+
+    @Override
+    public Optional<Call> createConsumer(CreateConsumer action) {
+        return Optional.of(new ConsumerCalls(api()).create(action));
+    }
+
+    @Override
+    public Optional<Call> editConsumer(EditConsumer action) {
+        return Optional.of(new ConsumerCalls(api()).edit(action));
+    }
+
+    @Override
+    public Optional<Call> recreateConsumer(RecreateConsumer action) {
+        return Optional.of(new ConsumerCalls(api()).recreate(action));
+    }
+
+    @Override
+    public Optional<Call> deleteConsumer(DeleteConsumer action) {
+        return Optional.of(new ConsumerCalls(api()).delete(action));
     }
 
     @Override

@@ -33,10 +33,13 @@ record ParallelGroup(List<List<Step>> chains) {
         var phase = Action.Phase.CLUSTER;
         for (Step step : steps) {
             StreamId stream = step.action().stream();
-            if (stream == null || step.action().phase() != phase) {
+            Action.Phase next = step.action().phase() == Action.Phase.ANY
+                    ? phase
+                    : step.action().phase();
+            if (stream == null || next != phase) {
                 closeGroup(groups, chains);
             }
-            phase = step.action().phase();
+            phase = next;
             if (stream == null) {
                 groups.add(new ParallelGroup(List.of(List.of(step))));
             } else {

@@ -7,6 +7,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -31,6 +32,9 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
     /** The part of a stream that one kind of action changes, such as its placement. */
     record StreamSubject(StreamId stream, Class<? extends Action> kind) implements Subject {}
 
+    /** One consumer of a stream. */
+    record ConsumerSubject(StreamId stream, String consumer) implements Subject {}
+
     /** The effect of a step; empty if it has none. A wait has one if it waits for a replica to leave a server. */
     static Optional<StepEffect> of(Step step) {
         Action action = step.action();
@@ -40,6 +44,11 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
         List<Condition> conditions = step.after().stream()
                 .filter(condition -> !condition.isAboutHealth())
                 .toList();
+        ConsumerAction change = action.consumerAction().orElse(null);
+        if (change != null) {
+            return Optional.of(
+                    new StepEffect(step, new ConsumerSubject(change.stream(), change.consumer()), conditions));
+        }
         StreamId stream = action.stream();
         if (stream != null) {
             return conditions.isEmpty() && action.settingChanges().isEmpty() && !action.is(Trait.CREATES_STREAM)
@@ -55,7 +64,9 @@ record StepEffect(Step step, Subject subject, List<Condition> conditions) {
     /** Returns whether the cluster shows this effect. */
     boolean isVisible(ClusterSnapshot snapshot, MembershipView servers, EndCheck configurations) {
         StreamId stream = step.action().stream();
-        if (stream != null && stream.in(snapshot).filter(this::hasNewSettings).isEmpty()) {
+        if (stream != null
+                && !step.action().is(Trait.DELETES_STREAM)
+                && stream.in(snapshot).filter(this::hasNewSettings).isEmpty()) {
             return false;
         }
         ServerName started = step.action().startedServer();

@@ -5,7 +5,6 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
@@ -293,8 +292,7 @@ final class StepExecution {
             return false;
         }
         return conditions.unmetPreconditions(snapshot).stream().allMatch(Condition::protectsMessages)
-                && snapshot.ownClusterServers().stream()
-                        .noneMatch(server -> server.jetstream() == ServerState.JetStream.UNKNOWN)
+                && snapshot.hasAllStreamReports()
                 && stream.in(snapshot).stream()
                         .flatMap(observed -> observed.now().replicas().stream())
                         .allMatch(replica -> replica.lastSequence() < backup.lastSequence());

@@ -25,6 +25,11 @@ import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -45,6 +50,7 @@ import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.release.ServerFact;
 import java.util.List;
@@ -57,11 +63,22 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     /** Applies an action to a world, and lets leaders step down and be elected as they would by themselves. */
     public static Outcome apply(Action action, World world) {
         StreamId stream = action.stream();
-        if (stream != null && !action.is(CREATES_STREAM) && !world.streams().containsKey(stream)) {
+        boolean needsStream = !action.is(CREATES_STREAM) && !action.is(Trait.DELETES_STREAM);
+        if (stream != null && needsStream && !world.streams().containsKey(stream)) {
             return new Refused(world, ViolationCause.STREAM_MISSING, stream + " does not exist");
         }
         Outcome outcome = action.accept(new ActionEffects(world));
         return outcome instanceof Done done ? new Done(done.world().settled()) : outcome;
+    }
+
+    /** A world models no consumers, only whether the cluster can change them. */
+    private Outcome changeConsumer() {
+        if (world.meta().leader() == null) {
+            return refused(
+                    ViolationCause.NO_META_LEADER,
+                    "the meta group has no leader, so no consumer can change (503/10008)");
+        }
+        return new Done(world);
     }
 
     private StreamEffects effectsOn(StreamAction action) {
@@ -263,6 +280,39 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                         ViolationCause.NO_PREFERRED_LEADER,
                         "none of " + Messages.quoteAll(action.preferredLeaders())
                                 + " can become the meta leader (400/10005)"));
+    }
+
+    @Override
+    public Outcome deleteStream(DeleteStream action) {
+        var remaining = new TreeMap<>(world.streams());
+        if (remaining.remove(action.stream()) == null) {
+            return new AlreadyDone(world);
+        }
+        return world.meta().leader() == null
+                ? refused(
+                        ViolationCause.NO_META_LEADER,
+                        "the meta group has no leader, so nothing can be deleted (503/10008)")
+                : new Done(world.with(remaining));
+    }
+
+    @Override
+    public Outcome createConsumer(CreateConsumer action) {
+        return changeConsumer();
+    }
+
+    @Override
+    public Outcome editConsumer(EditConsumer action) {
+        return changeConsumer();
+    }
+
+    @Override
+    public Outcome recreateConsumer(RecreateConsumer action) {
+        return changeConsumer();
+    }
+
+    @Override
+    public Outcome deleteConsumer(DeleteConsumer action) {
+        return changeConsumer();
     }
 
     @Override

@@ -16,6 +16,7 @@ final class PlacementCheck extends SafetyCheck {
 
     @Override
     void check() {
+        List<StreamGroup> streamsToKeep = trace.streamsToKeep();
         for (step = 0; step < trace.completedSteps(); step++) {
             ServerName retagged = action().retaggedServer();
             if (retagged != null) {
@@ -23,11 +24,11 @@ final class PlacementCheck extends SafetyCheck {
             }
             checkUniqueTags();
             if (trace.expected().forbidsDegradation()) {
-                checkStreamsStayWritable();
+                checkStreamsStayWritable(streamsToKeep);
             }
         }
         if (trace.expected().forbidsDegradation() && trace.failure() == null) {
-            trace.start().streams().values().forEach(this::checkRedundancyIsKept);
+            streamsToKeep.forEach(this::checkRedundancyIsKept);
         }
     }
 
@@ -88,10 +89,10 @@ final class PlacementCheck extends SafetyCheck {
         return values.size() - new TreeSet<>(values).size();
     }
 
-    private void checkStreamsStayWritable() {
+    private void checkStreamsStayWritable(List<StreamGroup> streams) {
         SortedSet<ServerName> reachableAtStart = trace.start().reachableServers();
         World world = after();
-        for (StreamGroup start : trace.start().streams().values()) {
+        for (StreamGroup start : streams) {
             StreamGroup current = world.streams().get(start.id());
             boolean wasWritable = start.canElectLeader(reachableAtStart);
             if (wasWritable && (current == null || !current.canElectLeader(world.reachableServers()))) {

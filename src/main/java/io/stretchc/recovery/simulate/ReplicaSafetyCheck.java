@@ -8,6 +8,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Upgrades;
 import java.util.Comparator;
@@ -45,6 +46,12 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         if (stream != null && replaced != null) {
             checkEviction(stream, replaced, world);
             checkDataHolderStays(stream, replaced, world, action);
+        }
+        if (stream != null && action.is(Trait.DELETES_STREAM) && !trace.reportsLossOf(stream)) {
+            report(
+                    ViolationCause.MESSAGES_LOST,
+                    stream.id(),
+                    action.describe() + " deletes a stream, but the loss report does not say so");
         }
         ServerName restarted = action.restartedServer();
         if (restarted != null) {

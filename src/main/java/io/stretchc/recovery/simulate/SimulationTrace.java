@@ -1,6 +1,7 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.Topology;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
@@ -65,6 +66,16 @@ record SimulationTrace(
 
     World end() {
         return worlds.get(completedSteps());
+    }
+
+    /** Returns the streams at the start that the topology does not declare absent. */
+    List<StreamGroup> streamsToKeep() {
+        Topology topology = start().declared().topology();
+        var streams = new TreeMap<>(start().streams());
+        if (topology != null) {
+            topology.absentStreams().forEach(absent -> streams.remove(StreamId.of(absent)));
+        }
+        return List.copyOf(streams.values());
     }
 
     /** Returns whether the loss report says that replicas of the stream are given up. */

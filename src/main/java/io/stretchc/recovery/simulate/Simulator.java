@@ -37,8 +37,9 @@ public final class Simulator {
      */
     public static Proof prove(World start, Plan plan) {
         // Messages that a lowered limit deletes are not lost replicas, and do not excuse giving one up.
-        List<LossEntry> losses =
-                plan.losses().stream().filter(loss -> loss.deleted() == null).toList();
+        List<LossEntry> losses = plan.losses().stream()
+                .filter(loss -> loss.impact() != LossEntry.Impact.MESSAGES_DELETED)
+                .toList();
         return prove(start, plan.steps(), losses, plan.scenario(), OwnerScope.of(plan));
     }
 

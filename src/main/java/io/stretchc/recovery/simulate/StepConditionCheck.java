@@ -185,7 +185,7 @@ final class StepConditionCheck extends SafetyCheck {
                 .filter(c -> c.stream() == null
                         || step.action().stream() != null
                         || trace.start().streams().containsKey(c.stream()))
-                .filter(c -> !c.holds(snapshot))
+                .filter(c -> c.isSimulated() && !c.holds(snapshot))
                 .toList();
     }
 }

@@ -118,6 +118,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return List.of();
     }
 
+    /** Returns this action if it concerns one consumer. */
+    default Optional<ConsumerAction> consumerAction() {
+        return Optional.empty();
+    }
+
     /** Returns the placement tags that the action moves its stream to; empty if it is not a move. */
     default Optional<List<String>> destinationTags() {
         return Optional.empty();
@@ -265,6 +270,10 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
     enum Phase {
         /** Steps that do not concern a stream. */
         CLUSTER,
+        /** Steps that delete a stream, and so free its subjects and its storage for others. */
+        DELETE,
+        /** Steps that need no order among streams. They run in the group of the step before them. */
+        ANY,
         /** Steps that create, edit, move or await a stream. */
         MOVE,
         /** Steps that replace a stream with an empty one. */
@@ -348,6 +357,16 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         R moveConsumerLeaders(MoveConsumerLeaders action);
 
         R resumeSourcing(ResumeSourcing action);
+
+        R deleteStream(DeleteStream action);
+
+        R createConsumer(ConsumerAction.CreateConsumer action);
+
+        R editConsumer(ConsumerAction.EditConsumer action);
+
+        R recreateConsumer(ConsumerAction.RecreateConsumer action);
+
+        R deleteConsumer(ConsumerAction.DeleteConsumer action);
 
         R verifyCluster(VerifyCluster action);
     }

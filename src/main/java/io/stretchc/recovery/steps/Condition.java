@@ -77,6 +77,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         return false;
     }
 
+    /** Returns whether the simulator models what the condition is about. */
+    default boolean isSimulated() {
+        return true;
+    }
+
     /** Returns whether the condition prevents a step from deleting messages. */
     default boolean protectsMessages() {
         return false;
@@ -186,5 +191,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         R streamLeaderAmong(StreamCondition.StreamLeaderAmong condition);
 
         R streamWithoutPeer(StreamCondition.StreamWithoutPeer condition);
+
+        R streamAbsent(StreamAbsent condition);
+
+        R consumerConfigured(ConsumerCondition.ConsumerConfigured condition);
+
+        R consumerAbsent(ConsumerCondition.ConsumerAbsent condition);
     }
 }

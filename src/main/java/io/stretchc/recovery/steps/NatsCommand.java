@@ -16,7 +16,7 @@ public enum NatsCommand {
     INFO,
     /** Sends a raw request to the JetStream API. */
     REQUEST,
-    /** Deletes a stream. */
+    /** Deletes a stream or a consumer. */
     DELETE,
     /** Restores a stream from a backup. */
     RESTORE,

@@ -58,6 +58,10 @@ public final class RecordedValues {
         for (Step step : steps) {
             if (step.action() instanceof EditStream edit) {
                 conflicts.addAll(edit.describeConflicts(stream.config().json()));
+            } else if (step.action() instanceof ConsumerAction action) {
+                stream.consumer(action.consumer())
+                        .filter(consumer -> !consumer.isListedOnly())
+                        .ifPresent(consumer -> conflicts.addAll(action.describeConflicts(consumer.json())));
             }
         }
         String path = StreamId.of(stream).path();

@@ -41,7 +41,9 @@ public sealed interface StreamAction extends Action
                 StreamAction.RemoveStreamPeer,
                 StreamAction.ResumeSourcing,
                 MoveReplica,
-                MoveConsumerLeaders {
+                MoveConsumerLeaders,
+                DeleteStream,
+                ConsumerAction {
     @Override
     StreamId stream();
 

@@ -17,8 +17,22 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
-/** A condition on one stream. Except for {@link StreamNeverWritten}, it does not hold if the snapshot lacks the stream. */
-public sealed interface StreamCondition extends Condition {
+/** A condition on one stream. Unless it says otherwise, it does not hold if the snapshot lacks the stream. */
+public sealed interface StreamCondition extends Condition
+        permits StreamCondition.ReplicaHasSequence,
+                StreamCondition.StreamNeverWritten,
+                StreamCondition.StreamTagged,
+                StreamCondition.StreamScaled,
+                StreamCondition.StreamFullyReplicated,
+                StreamCondition.StreamCurrent,
+                StreamCondition.NewPeersFilled,
+                StreamCondition.StreamNotOnServers,
+                StreamCondition.ReplicasLeaving,
+                StreamCondition.ConsumerLeadersAmong,
+                StreamCondition.StreamLeaderAmong,
+                StreamCondition.StreamWithoutPeer,
+                StreamAbsent,
+                ConsumerCondition {
     @Override
     StreamId stream();
 
@@ -88,7 +102,7 @@ public sealed interface StreamCondition extends Condition {
     record StreamNeverWritten(StreamId stream) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.ownClusterServers().stream().noneMatch(server -> server.jetstream() == JetStream.UNKNOWN)
+            return snapshot.hasAllStreamReports()
                     && stream.in(snapshot).map(state -> holds(snapshot, state)).orElse(true);
         }
 

@@ -40,6 +40,9 @@ public enum Trait {
     KEEPS_LEADER,
     /** The action deletes its stream and creates it again. */
     RECREATES_STREAM,
+    /** The action deletes its stream permanently. */
+    DELETES_STREAM,
+
     /** The stream gets other replicas, which must catch up before the next change. */
     CHANGES_REPLICAS,
     /** The action changes its stream through the system account, and needs no credentials for the stream's own. */

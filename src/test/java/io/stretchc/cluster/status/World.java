@@ -127,6 +127,7 @@ public final class World {
         public int consumerReplicas;
         public String more = "";
         public boolean consumer = true;
+        public String consumerConfig = "{}";
         public boolean consumerLed = true;
 
         /** The time since the leader heard from the other members; zero if it never did. */
@@ -367,7 +368,7 @@ public final class World {
                 "dur",
                 true,
                 s.consumerReplicas,
-                "{}",
+                s.consumerConfig,
                 s.consumerMembers.stream()
                         .map(m -> member(m, Member.Now.withoutLag(led)))
                         .toList(),

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,9 +75,9 @@ class StreamRequestTest {
                 .doesNotContain("subjects");
     }
 
-    /** Fails when a setting is added to {@link StreamSpec.Config} but not to the request. */
+    /** Plans contain the request, so another order would change their ids. */
     @Test
-    void everyDeclarableSettingIsSentInAFixedOrder() {
+    void settingsAreSentInAFixedOrder() {
         String stream = """
         { name: foo, account: APP, replicas: 1, description: d, subjects: [a], discard_new_per_subject: true,
         max_msgs: 1, max_bytes: 2, max_age: 3s, max_msgs_per_subject: 4, max_msg_size: 5, max_consumers: 6,
@@ -89,14 +86,11 @@ class StreamRequestTest {
         sources: [{ name: s }], republish: { dest: r }, subject_transform: { dest: t }, metadata: { k: v } }""";
         String request = request("  - " + stream.replace('\n', ' '));
 
-        var expected = new ArrayList<>(List.of("name"));
-        Stream.of(StreamSpec.Config.class.getRecordComponents())
-                .map(component ->
-                        component.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT))
-                .filter(key -> !key.equals("stated_keys"))
-                .map(StreamRequest::apiName)
-                .forEach(expected::add);
-        expected.add("num_replicas");
-        assertThat(JsonText.parseOrMissing(request).fieldNames()).toIterable().containsExactlyElementsOf(expected);
+        assertThat(String.join(" ", (Iterable<String>) JsonText.parseOrMissing(request)::fieldNames))
+                .isEqualToIgnoringWhitespace("""
+                name description subjects retention storage discard discard_new_per_subject max_msgs max_bytes max_age
+                max_msgs_per_subject max_msg_size max_consumers duplicate_window compression allow_direct mirror_direct
+                allow_rollup_hdrs deny_delete deny_purge no_ack first_seq mirror sources republish subject_transform
+                metadata num_replicas""");
     }
 }

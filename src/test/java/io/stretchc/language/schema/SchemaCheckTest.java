@@ -65,10 +65,11 @@ class SchemaCheckTest {
     }
 
     @Test
-    void consumersKeyIsReportedAsUnmanaged() {
-        assertThat(check(topologyWith("sites: [{ name: s }]\nstreams: [{ name: S, account: A, consumers: [] }]")))
+    void aSettingUnderBothOfItsNamesIsRejected() {
+        assertThat(check(topologyWith(
+                        "sites: [{ name: s }]\nstreams: [{ name: S, account: A, replicas: 3, num_replicas: 1 }]")))
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.fix()).contains("`nats consumer add`"));
+                .satisfies(finding -> assertThat(finding.fix()).contains("`replicas`"));
     }
 
     @ParameterizedTest

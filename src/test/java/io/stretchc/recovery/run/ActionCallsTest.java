@@ -71,8 +71,7 @@ class ActionCallsTest {
         stream.account = NAME;
         world.with(NAME, stream);
         StreamSpec some = World.TOPOLOGY.source().streams().get(0);
-        var declared = new StreamSpec(
-                new StreamName(NAME), new AccountName(NAME), some.replicas(), some.placement(), some.config());
+        var declared = some.withId(new AccountName(NAME), new StreamName(NAME));
         return new ActionCalls(
                 unused(Cluster.class),
                 unused(Driver.class),

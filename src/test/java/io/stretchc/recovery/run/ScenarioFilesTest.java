@@ -109,6 +109,8 @@ class ScenarioFilesTest {
     private static String phaseLabel(Action.Phase phase) {
         return switch (phase) {
             case CLUSTER -> "cluster";
+            case DELETE -> "delete";
+            case ANY -> "any";
             case MOVE -> "move";
             case RECREATE -> "recreate";
             case RESTORE -> "restore";

@@ -13,10 +13,12 @@ import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.ConsumerCondition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -72,7 +74,9 @@ class SnapshotProjectionTest {
                 .<Class<?>>extracting(Condition::getClass)
                 .containsAll(Stream.of(ServerCondition.class, MetaCondition.class, StreamCondition.class)
                         .flatMap(c -> Arrays.stream(c.getPermittedSubclasses()))
-                        .filter(kind -> kind != StreamCondition.ConsumerLeadersAmong.class) // a world has no consumers
+                        // A world has no consumers.
+                        .filter(kind ->
+                                kind != StreamCondition.ConsumerLeadersAmong.class && kind != ConsumerCondition.class)
                         .toList());
     }
 
@@ -150,6 +154,7 @@ class SnapshotProjectionTest {
             }
             var id = new StreamId(stream.account(), stream.name());
             all.add(new StreamCondition.StreamNeverWritten(id));
+            all.add(new StreamAbsent(id));
             all.add(new StreamCondition.StreamScaled(id, stream.config().replicas()));
             all.add(new StreamCondition.StreamScaled(id, 5));
             all.add(new StreamCondition.StreamTagged(id, stream.config().placementTags()));

@@ -303,12 +303,15 @@ public abstract class AbstractScenarioPlanner {
         return finishIfNeeded(strategy, nothingToDoReason);
     }
 
-    /** Returns whether the steps so far change only settings of streams, which causes no election in the meta group. */
+    /** Returns whether the steps so far change only settings and consumers, which causes no election in the meta group. */
     private boolean onlyEditsStreams() {
         List<Step> changes = steps.sequence().steps().stream()
                 .filter(step -> !step.action().is(CHECKS_REACHABILITY))
                 .toList();
-        return !changes.isEmpty() && changes.stream().allMatch(RecordedValues::isEdit);
+        return !changes.isEmpty()
+                && changes.stream()
+                        .allMatch(step -> RecordedValues.isEdit(step)
+                                || step.action().consumerAction().isPresent());
     }
 
     /**

@@ -224,6 +224,7 @@ final class ConsumerLosses {
             case GOES_BACK ->
                 "Messages acknowledged after the backup may be redelivered, because consumers are"
                         + " restored at their positions in the backup. Consumers created after the backup are lost.";
+            case DELETED -> throw new IllegalArgumentException("the planner that deletes a consumer explains that");
             case MAY_SKIP -> InterestStreams.REASON;
             case WAITS -> Messages.format("""
                 Delivery pauses until %s [is|are] back, then resumes from the same position.""", namesOrPlaceholder(unreachable));
@@ -232,7 +233,7 @@ final class ConsumerLosses {
 
     private String explainReset(StreamState stream, Set<ServerName> unreachable) {
         if (isRecreatedOrRestored(stream)) {
-            return "The consumers are deleted when the stream is recreated. Applications must create them again.";
+            return "The consumers are deleted when the stream is recreated. This plan creates the declared ones again, and applications must create the others.";
         }
         String holders = unreachable.isEmpty() ? "" : " (unreachable: " + Messages.quoteAll(unreachable) + ")";
         String alternative = "";

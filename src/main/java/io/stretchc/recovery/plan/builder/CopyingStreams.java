@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** An index of the <i>copying streams</i>: those that mirror or source another stream, their <i>origin</i>. */
-final class CopyingStreams {
+public final class CopyingStreams {
     private final Map<StreamId, List<StreamState>> byOrigin = new HashMap<>();
 
     CopyingStreams(ClusterSnapshot snapshot) {
@@ -40,7 +40,7 @@ final class CopyingStreams {
         return !stream.config().sources().isEmpty();
     }
 
-    static List<String> originsOf(StreamState stream) {
+    public static List<String> originsOf(StreamState stream) {
         ParsedStreamConfig config = stream.config().parsed();
         return Stream.concat(config.mirror().stream(), config.sources().stream())
                 .map(StreamSource::name)

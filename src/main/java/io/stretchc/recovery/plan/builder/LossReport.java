@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
@@ -22,7 +23,7 @@ public final class LossReport {
             case MAJORITY_ALIVE -> "No acknowledged message is lost: a quorum of replicas survives.";
             case MINORITY_ALIVE, ONE_COPY_ALIVE -> describeMinority(stream);
             case NONE_ALIVE, SINGLE_LOST -> "All messages are lost unless there is a backup: no replica survives.";
-            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED ->
+            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED, STREAM_DELETED ->
                 "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
@@ -47,7 +48,7 @@ public final class LossReport {
                 "The stream rejects writes until its servers rejoin. No message is lost if they rejoin"
                         + " with their data.";
             case NONE_ALIVE, SINGLE_LOST -> "The stream is unavailable until its servers rejoin with their data.";
-            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED ->
+            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED, STREAM_DELETED ->
                 "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
@@ -108,16 +109,56 @@ public final class LossReport {
         String reason = Messages.format("""
                 Changing %s deletes %s of the %s currently stored%s. This count excludes messages that are published
                 between now and `apply`, which may also be deleted.""", settings, amount, Messages.formatCount(messages, "message"), caveat);
+        return deletionEntry(
+                stream, LossEntry.Impact.MESSAGES_DELETED, reason, new LossEntry.Deletion(deleted, isUpperBound));
+    }
+
+    /** Describes a stream that the plan deletes. */
+    public static LossEntry forDeletedStream(StreamAssessment stream) {
+        long messages = storedMessages(stream);
+        long consumers = stream.state().consumers().stream()
+                .filter(ConsumerState::mayBeDurable)
+                .count();
+        String reason = Messages.format(
+                """
+                The topology declares the stream absent. Deleting it deletes %s and %s, and whatever is published
+                between now and `apply`.""", Messages.formatCount(messages, "message"), Messages.formatCount(consumers, "consumer"));
+        return deletionEntry(
+                stream,
+                LossEntry.Impact.STREAM_DELETED,
+                reason,
+                new LossEntry.Deletion(messages, /* upperBound= */ false));
+    }
+
+    /** Describes an interest stream, which deletes the messages that only these consumers have yet to acknowledge. */
+    public static LossEntry forDeletedInterest(StreamAssessment stream, List<String> consumers, long unacknowledged) {
+        long deleted = Math.min(unacknowledged, storedMessages(stream));
+        String reason = Messages.format("""
+                The stream keeps only messages that a consumer still needs. Deleting %s deletes up to %s of those that are
+                stored now.""", consumers, Messages.formatCount(deleted, "message"));
+        return deletionEntry(
+                stream,
+                LossEntry.Impact.MESSAGES_DELETED,
+                reason,
+                new LossEntry.Deletion(deleted, /* upperBound= */ true));
+    }
+
+    private static long storedMessages(StreamAssessment stream) {
+        return stream.state().maxOverReplicas(Replica::messages);
+    }
+
+    private static LossEntry deletionEntry(
+            StreamAssessment stream, LossEntry.Impact impact, String reason, LossEntry.Deletion deletion) {
         return new LossEntry(
                 stream.account(),
                 stream.name(),
-                LossEntry.Impact.MESSAGES_DELETED,
+                impact,
                 stream.holders(),
-                messages,
+                storedMessages(stream),
                 stream.lastSequence(),
                 reason,
                 null,
-                new LossEntry.Deletion(deleted, isUpperBound));
+                deletion);
     }
 
     /** Describes a stream without a leader whose peers lack messages that a former peer still has. */

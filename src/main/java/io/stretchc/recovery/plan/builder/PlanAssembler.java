@@ -7,8 +7,11 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
@@ -31,6 +34,7 @@ import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the steps of a scenario planner into a plan. It adds what follows from the steps, whatever the scenario: steps
- * that keep mirrors and sourcing streams copying, warnings, further entries of the loss report, and the point of no
+ * that complete new streams and keep mirrors and sourcing streams copying, warnings, further entries of the loss report, and the point of no
  * return.
  */
 final class PlanAssembler {
@@ -74,6 +78,7 @@ final class PlanAssembler {
     PlanResult.Planned assemble(Strategy strategy) {
         var accounts = new PlanAccounts(context, findings);
         accounts.leaveStreamsOfInactiveAccounts(scenario);
+        insertStepsForNewStreams();
         insertResumeCopyingSteps();
         insertLeaderMovesForCopyingStreams();
         new OriginsFirst(context, builder).reorderLeaderMoves();
@@ -87,7 +92,8 @@ final class PlanAssembler {
         List<PlanWarning> warnings = collectWarnings(consumerLosses);
         List<LossEntry> losses = buildLossReport();
         List<ConsumerLoss> consumers = Lists.concat(
-                consumerLosses.find(), new InterestStreams(context, scenario, projected).findConsumersAtRisk());
+                Lists.concat(findings.consumerLosses(), consumerLosses.find()),
+                new InterestStreams(context, scenario, projected).findConsumersAtRisk());
         var plan = new Plan(
                 scenario,
                 context.cluster().name(),
@@ -102,6 +108,32 @@ final class PlanAssembler {
                 steps,
                 accounts.collect(steps, losses));
         return new PlanResult.Planned(plan, warnings);
+    }
+
+    /**
+     * Completes each declared stream that the plan creates empty. Its consumers come at once, because an interest stream
+     * discards messages until it has them.
+     */
+    private void insertStepsForNewStreams() {
+        sequence.insertAfterEach(step -> {
+            StreamId stream = step.action().stream();
+            if (stream != null
+                    && step.action().is(Trait.CREATES_STREAM)
+                    && step.action().backup() == null) {
+                context.declaredStreams().find(stream.account(), stream.name()).ifPresent(this::completeNewStream);
+            }
+        });
+    }
+
+    private void completeNewStream(StreamSpec stream) {
+        for (ConsumerSpec consumer : stream.presentConsumers()) {
+            builder.consumers()
+                    .create(StreamId.of(stream), consumer)
+                    .addWithReason("The topology declares this consumer.");
+        }
+        if (stream.config().settings().isSet(StreamRequest.SEALED)) {
+            streamSteps.addSealing(stream);
+        }
     }
 
     // Steps for mirrors and sourcing streams

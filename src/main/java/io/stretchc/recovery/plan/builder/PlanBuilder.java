@@ -4,7 +4,7 @@ import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.PlanningContext;
 
 /**
- * Builds the steps of one plan through three factories that share the step sequence and the projected state.
+ * Builds the steps of one plan through four factories that share the step sequence and the projected state.
  *
  * <p>A factory method that returns a {@link StepDraft} has not added the step, but may have changed the
  * {@link ProjectedState}, so the caller must end with {@link StepDraft#addWithReason}.
@@ -16,6 +16,7 @@ public final class PlanBuilder {
     private final ClusterSteps cluster;
     private final ServerSteps servers;
     private final StreamSteps streams;
+    private final ConsumerSteps consumers;
 
     PlanBuilder(PlanningContext context) {
         projected = new ProjectedState(context);
@@ -24,6 +25,7 @@ public final class PlanBuilder {
         cluster = new ClusterSteps(context, sequence, projected, commands);
         servers = new ServerSteps(context, sequence, projected);
         streams = new StreamSteps(context, sequence, projected, commands);
+        consumers = new ConsumerSteps(sequence, commands);
     }
 
     public ClusterSteps cluster() {
@@ -36,6 +38,10 @@ public final class PlanBuilder {
 
     public StreamSteps streams() {
         return streams;
+    }
+
+    public ConsumerSteps consumers() {
+        return consumers;
     }
 
     public ProjectedState projected() {

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.builder;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanWarning;
@@ -27,6 +28,7 @@ public final class PlanFindings {
     private final List<Refusal> refusals = new ArrayList<>();
     private final List<PlanWarning> warnings = new ArrayList<>();
     private final List<LossEntry> losses = new ArrayList<>();
+    private final List<ConsumerLoss> consumerLosses = new ArrayList<>();
     private final Map<String, List<OwnerTask>> tasksByAccount = new TreeMap<>();
 
     /** Adds a reason why there is no plan, from a template as in {@link Refusal#of}. It does not stop the caller. */
@@ -62,6 +64,10 @@ public final class PlanFindings {
         losses.add(loss);
     }
 
+    public void addLoss(ConsumerLoss loss) {
+        consumerLosses.add(loss);
+    }
+
     /** Leaves a stream to the owner of its account. The reason is the same for all streams with the same cause. */
     public void leaveToOwner(StreamId stream, OwnerTask.State state, String reason, List<String> commands) {
         tasksByAccount
@@ -86,6 +92,10 @@ public final class PlanFindings {
 
     List<PlanWarning> warnings() {
         return List.copyOf(warnings);
+    }
+
+    List<ConsumerLoss> consumerLosses() {
+        return List.copyOf(consumerLosses);
     }
 
     List<LossEntry> losses() {

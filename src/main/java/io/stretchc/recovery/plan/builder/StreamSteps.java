@@ -17,6 +17,7 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -24,6 +25,7 @@ import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ReplicationTimeout;
+import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamAction.CreateStream;
@@ -56,6 +58,9 @@ import org.jspecify.annotations.Nullable;
 /** Creates single steps for streams. {@link StreamMoves} combines them into safe sequences. */
 @CheckReturnValue
 public final class StreamSteps {
+    /** Why a step that seals a stream is irreversible. */
+    public static final String SEALING_IS_PERMANENT = "A sealed stream never accepts or deletes a message again.";
+
     private static final String STEP_DOWN_COMMAND = "cluster step-down -f";
     private static final String RETRY_ADVICE = "if the request times out, repeat the command";
 
@@ -331,6 +336,26 @@ public final class StreamSteps {
                 .ensures(new StreamFullyReplicated(stream, spec.replicas(), 0))
                 .safe("delete the stream, if it is still empty")
                 .manually("a response without \"error\"", commands.createStream(stream, StreamRequest.of(spec, tags)));
+    }
+
+    /** Adds the update that seals a new stream. nats-server does not create one sealed. */
+    void addSealing(StreamSpec spec) {
+        var stream = StreamId.of(spec);
+        List<StreamSettingChange> changes = List.of(StreamEdit.sealing());
+        draft("seal", EditStream.of(stream, changes))
+                .requires(new MetaLeaderElected())
+                .ensures(new StreamCurrent(stream, 1, 0))
+                .irreversible()
+                .manually("run `" + commands.forStream(stream, "seal -f") + "`")
+                .addWithReason("The topology declares the stream sealed. " + SEALING_IS_PERMANENT);
+    }
+
+    public StepDraft delete(StreamId stream) {
+        return draft("delete", new DeleteStream(stream))
+                .requires(new MetaLeaderElected())
+                .ensures(new StreamAbsent(stream))
+                .irreversible()
+                .manually("the stream no longer exists", commands.forStream(stream, "rm -f"));
     }
 
     /** Deletes a stream that has no messages on any reachable server, and creates it empty. */

@@ -16,6 +16,8 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.CopyingStreams;
+import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
@@ -35,9 +37,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Plans the change of a healthy cluster to what its topology declares. The scenario says which servers need a new
@@ -45,13 +49,13 @@ import java.util.TreeSet;
  * that every stream finds its new servers and no Raft group loses its quorum:
  *
  * <ol>
- *   <li>Check that the servers that stay are reachable.
+ *   <li>Check that the servers that stay are reachable, and delete the streams that are declared absent.
  *   <li>Start the new servers, and cordon those that will leave so that they get no new replicas.
  *   <li>Reload, then restart, the servers whose configuration changes. A reload may tell a server the new address of
  *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it.
  *   <li>Create the missing streams, origins before their mirrors, and edit the settings of the others.
  *   <li>Move the streams whose placement changes, and then remove the tags that were kept for them.
- *   <li>Scale the other streams, and take them off servers that leave or no longer match.
+ *   <li>Scale the other streams, and take them off servers that leave or no longer match. Then change their consumers.
  *   <li>Remove and stop the servers that leave.
  *   <li>Reload the servers of which only the routes change. A server closes the routes that its new list lacks, so this
  *       must follow the removals.
@@ -62,21 +66,38 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private final Scenario.Converge change;
     private final List<ServerModel> joiningMembers;
     private final List<ServerName> leavingMembers;
-    private final List<StreamEditPlanner> streamEdits;
+    private final List<StreamAssessment> deletedStreams;
+    private final List<StreamEditPlanner> streamEdits = new ArrayList<>();
+    private final List<ConsumerPlanner> consumerChanges = new ArrayList<>();
 
     /** The tags that servers keep during step 3 of the class comment. */
     private final SortedMap<ServerName, List<String>> retainedTags = new TreeMap<>();
 
-    public ConvergePlanner(PlanningContext context, Scenario.Converge scenario) {
+    /**
+     * Creates the planner.
+     *
+     * @param context the cluster without the streams to delete, so that no other step depends on them
+     */
+    public ConvergePlanner(
+            PlanningContext context, Scenario.Converge scenario, List<StreamAssessment> streamsToDelete) {
         super(context, scenario, finalHostTags(context, scenario));
         change = scenario;
+        deletedStreams = streamsToDelete;
         joiningMembers = context.cluster().voters().stream()
                 .filter(model -> change.changes(model.name()) && !context.isReachable(model.name()))
                 .sorted(Comparator.comparing(ServerModel::name))
                 .toList();
         leavingMembers = findLeavingMembers(context, scenario);
-        streamEdits = createStreamEditPlanners();
+        compareDeclaredStreams();
         steps.streams().requireOldValues();
+    }
+
+    /** Returns the existing streams within the change that the topology declares absent. */
+    public static List<StreamAssessment> findStreamsToDelete(PlanningContext context, Scenario.Converge change) {
+        Set<StreamId> absent =
+                context.topology().absentStreams().stream().map(StreamId::of).collect(Collectors.toSet());
+        return context.streams(stream -> absent.contains(stream.id()) && change.changes(stream.id()))
+                .toList();
     }
 
     /**
@@ -102,18 +123,18 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .toList();
     }
 
-    private List<StreamEditPlanner> createStreamEditPlanners() {
+    private void compareDeclaredStreams() {
         var droppedSettings = new HashMap<StreamId, List<String>>();
         change.droppedSettings().forEach(entry -> droppedSettings.put(entry.stream(), entry.settings()));
-        var planners = new ArrayList<StreamEditPlanner>();
+
         for (StreamAssessment stream : context.streams()) {
             Optional<StreamSpec> spec = context.declarationOf(stream);
             if (spec.isPresent() && !stream.hasNoSurvivor() && change.changes(stream.id())) {
-                planners.add(new StreamEditPlanner(
-                        context, stream, spec.get(), droppedSettings.getOrDefault(stream.id(), List.of())));
+                List<String> dropped = droppedSettings.getOrDefault(stream.id(), List.of());
+                streamEdits.add(new StreamEditPlanner(context, stream, spec.get(), dropped));
+                consumerChanges.add(new ConsumerPlanner(stream, spec.get(), dropped));
             }
         }
-        return planners;
     }
 
     // Refusals
@@ -128,6 +149,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.streams().forEach(this::checkDisplacedReplicasHaveServers);
         context.streams().forEach(this::checkPartialChangeHasEnoughServers);
         streamEdits.forEach(edit -> edit.findRefusals().forEach(findings::addRefusal));
+        consumerChanges.forEach(consumers -> consumers.findRefusals().forEach(findings::addRefusal));
         checkAccountLimits();
     }
 
@@ -224,6 +246,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         warnIfEvacuationEnds();
         steps.cluster()
                 .addPreflightCheck(Lists.without(context.reachableServers().keySet(), leavingMembers));
+        deletedStreams.forEach(this::deleteStream);
         joinServers(
                 joiningMembers,
                 "The server is new in the topology. Servers join one at a time, because each raises the" + " quorum.");
@@ -243,6 +266,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         retainedTags.forEach(this::removeRetainedTags);
         context.streams(this::keepsPlacement).forEach(this::moveToGoal);
 
+        consumerChanges.forEach(consumers -> consumers.addSteps(steps, findings));
         removeServers(serversToRemove());
         change.reroute().forEach(server -> configureServer(server, List.of()));
         missingStreams.forEach(this::moveLeaderToPreferredSite);
@@ -250,6 +274,20 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
         String subject = change.partial() ? "The selected part of the cluster" : "The cluster";
         return finishWithLeadersAndVerification(leaders, describeStrategy(), subject + " matches the topology.");
+    }
+
+    private void deleteStream(StreamAssessment stream) {
+        LossEntry loss = LossReport.forDeletedStream(stream);
+        findings.addLoss(loss);
+        steps.streams().delete(stream.id()).addWithReason(loss.reason());
+        List<StreamId> copies = context.streams(other -> other.account().equals(stream.account()))
+                .filter(other -> CopyingStreams.originsOf(other.state()).contains(stream.name()))
+                .map(StreamAssessment::id)
+                .toList();
+        if (!copies.isEmpty()) {
+            findings.warn(WarningKind.ORIGIN_DELETED, """
+                    %s [copies|copy] from stream `%s`, which this plan deletes. Check that nothing is left to copy.""", copies, stream.id());
+        }
     }
 
     private void startServersWithoutJetStream() {

@@ -2,10 +2,14 @@ package io.stretchc.recovery.plan.change;
 
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.ConsumerLimits;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
@@ -17,6 +21,7 @@ import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.builder.StreamSteps;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
@@ -26,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,7 +77,21 @@ final class StreamEditPlanner {
         if (spec.replicas() > 1 && config.parsed().persistsAsynchronously()) {
             refusals.add(refuseIncompatible("`persist_mode: async` allows only one replica"));
         }
+        findExceededConsumerLimits().forEach(conflict -> refusals.add(refuseIncompatible(conflict)));
         return refusals;
+    }
+
+    /** nats-server rejects limits below the values of a consumer, and a plan edits consumers after their stream. */
+    private Stream<String> findExceededConsumerLimits() {
+        if (changes.stream().noneMatch(change -> change.setting().equals("consumer_limits"))) {
+            return Stream.empty();
+        }
+        return stream.state().consumers().stream()
+                .flatMap(consumer ->
+                        ConsumerLimits.findExceeded(spec, new StreamSettings(consumer.json())::get).stream()
+                                .map(setting -> Messages.format(
+                                        "`%s` of consumer `%s` exceeds `consumer_limits`; lower it in an earlier change",
+                                        setting, consumer.name())));
     }
 
     private Refusal refuseUnsupported(SettingChange change) {
@@ -105,15 +123,14 @@ final class StreamEditPlanner {
     private Optional<String> findMirrorDirectConflict() {
         StreamSpec.Origin mirror = spec.config().mirror();
         if (mirror == null
-                || mirror.domain() != null
-                || mirror.external() != null
+                || !mirror.isLocal()
                 || changes.stream().noneMatch(change -> change.setting().equals("mirror_direct"))) {
             return Optional.empty();
         }
         return new StreamId(stream.account(), mirror.name())
                 .in(context.snapshot())
-                .filter(origin ->
-                        origin.config().parsed().allowsDirect() != spec.config().mirrorDirect())
+                .filter(origin -> origin.config().parsed().allowsDirect()
+                        != spec.config().settings().isSet("mirror_direct"))
                 .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.quote(origin.name())
                         + "; change the origin first, with `--target`");
     }
@@ -160,6 +177,9 @@ final class StreamEditPlanner {
     }
 
     private String explainPermanentChange(SettingChange change) {
+        if (change.name().equals(StreamRequest.SEALED)) {
+            return StreamSteps.SEALING_IS_PERMANENT;
+        }
         if (!StreamUpdateRules.promotesMirror(change)) {
             return Messages.quote(change.name()) + " cannot be disabled once it is enabled.";
         }
@@ -205,19 +225,7 @@ final class StreamEditPlanner {
                 .filter(change -> change.setting().equals("subjects"))
                 .map(StreamSettingChange::newTexts)
                 .flatMap(newSubjects -> oldSubjects.stream()
-                        .filter(old -> newSubjects.stream().noneMatch(subject -> isSupersetOf(subject, old))))
+                        .filter(old -> newSubjects.stream().noneMatch(subject -> Subjects.covers(subject, old))))
                 .toList();
-    }
-
-    /** Returns whether each subject that matches the narrow pattern also matches the wide one. */
-    private static boolean isSupersetOf(String wide, String narrow) {
-        String regex = Stream.of(wide.split("\\.", -1))
-                .map(token -> switch (token) {
-                    case ">" -> ".+";
-                    case "*" -> "[^.>]+";
-                    default -> Pattern.quote(token);
-                })
-                .collect(Collectors.joining("\\."));
-        return narrow.matches(regex);
     }
 }

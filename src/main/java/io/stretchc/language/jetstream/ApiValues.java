@@ -1,0 +1,92 @@
+package io.stretchc.language.jetstream;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.platform.json.JsonResult;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Compares values of the JetStream API by their meaning to nats-server, which omits or fills in defaults. */
+public final class ApiValues {
+    /** Go's zero time, which nats-server treats like an absent one. */
+    private static final Instant ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
+
+    private ApiValues() {}
+
+    /** Returns whether two values of a setting mean the same. A setting that no table has is compared by its JSON. */
+    public static boolean areEquivalent(String setting, JsonNode first, JsonNode second) {
+        return normalize(setting, first).equals(normalize(setting, second));
+    }
+
+    /** Returns whether a value means something else than an absent field. */
+    public static boolean isSet(String setting, JsonNode value) {
+        return !normalize(setting, value).isEmpty();
+    }
+
+    /** Parses a time in the format of RFC 3339; empty if the text is invalid. */
+    public static Optional<Instant> parseTime(String text) {
+        try {
+            return Optional.of(OffsetDateTime.parse(text).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a string that is equal for equivalent values, and empty for the default. */
+    private static String normalize(String name, JsonNode value) {
+        if (value.isMissingNode() || value.isNull()) {
+            return "";
+        }
+        Optional<ApiSetting> setting = SettingTable.findInAny(name);
+        ApiSetting.Type type = setting.map(ApiSetting::type).orElse(ApiSetting.Type.TEXT);
+        if (value.isObject()) {
+            return normalizeObject(type, value);
+        }
+        if (value.isArray()) {
+            Stream<String> items = value.valueStream().map(item -> normalize(name, item));
+            List<String> ordered = type == ApiSetting.Type.DURATIONS
+                    ? items.toList()
+                    : items.sorted().toList();
+            return ordered.isEmpty() ? "" : JsonResult.line(ordered);
+        }
+        String text = value.asText();
+        if (value.isNumber()) {
+            boolean isLimit = type == ApiSetting.Type.LIMIT || type == ApiSetting.Type.SIZE;
+            int sign = value.decimalValue().signum();
+            return sign == 0 || (sign < 0 && isLimit) ? "" : text;
+        }
+        if (value.isBoolean()) {
+            return value.booleanValue() ? text : "";
+        }
+        return text.equals(setting.map(ApiSetting::defaultText).orElse("")) ? "" : normalizeText(type, text);
+    }
+
+    private static String normalizeObject(ApiSetting.Type type, JsonNode object) {
+        var fields = new TreeMap<String, String>();
+        if (type == ApiSetting.Type.MAP) {
+            object.properties()
+                    .forEach(
+                            field -> fields.put(field.getKey(), field.getValue().asText()));
+        } else {
+            object.properties()
+                    .forEach(field -> fields.put(field.getKey(), normalize(field.getKey(), field.getValue())));
+            fields.values().removeIf(String::isEmpty);
+        }
+        return fields.isEmpty() ? "" : JsonResult.line(fields);
+    }
+
+    private static String normalizeText(ApiSetting.Type type, String text) {
+        return switch (type) {
+            case TIME ->
+                parseTime(text)
+                        .map(time -> time.equals(ZERO_TIME) ? "" : time.toString())
+                        .orElse(text);
+            case PERCENTAGE -> text.replaceAll("^0+|%$", "");
+            default -> text;
+        };
+    }
+}

@@ -1,0 +1,171 @@
+package io.stretchc.recovery.plan.change;
+
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerDifference;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.builder.LossReport;
+import io.stretchc.recovery.plan.builder.PlanBuilder;
+import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.ShellWord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Plans the steps that give an existing stream its declared consumers. Deletions come first and creations last, because
+ * a stream can limit the number of its consumers, and a work queue rejects overlapping filters.
+ */
+final class ConsumerPlanner {
+    private final StreamAssessment stream;
+    private final List<ConsumerDifference> differences;
+
+    /**
+     * Compares the consumers of a stream with their declarations.
+     *
+     * @param droppedSettings the settings that only the previous topology declared, which return to their defaults
+     */
+    ConsumerPlanner(StreamAssessment stream, StreamSpec spec, List<String> droppedSettings) {
+        this.stream = stream;
+        differences = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
+                .sorted(Comparator.comparing(ConsumerDifference::kind))
+                .toList();
+    }
+
+    List<Refusal> findRefusals() {
+        return differences.stream()
+                .filter(difference -> difference.kind() == ConsumerDifference.Kind.UNKNOWN)
+                .map(difference -> Refusal.ofLiteral(
+                        Refusal.Reason.STREAM_NOT_SETTLED,
+                        """
+                        The settings of consumer `%s` of stream `%s` are unknown: no reachable server has a replica of it.
+
+                        If it was just created, run this command again. If it is lost, delete it with `nats consumer rm -f -- %s`,
+                        and the next plan creates it.""",
+                        difference.name(),
+                        stream.id().path(),
+                        ShellWord.joinQuoted(stream.name(), difference.name())))
+                .toList();
+    }
+
+    /** Adds the steps, with their entries in the loss report. */
+    void addSteps(PlanBuilder steps, PlanFindings findings) {
+        for (ConsumerDifference difference : differences) {
+            switch (difference.kind()) {
+                case DELETE -> addDeletion(difference, steps, findings);
+                case UPDATE -> addUpdate(difference, steps);
+                case RECREATE -> addRecreation(difference, steps, findings);
+                case CREATE ->
+                    steps.consumers()
+                            .create(stream.id(), difference.declared())
+                            .addWithReason("The consumer is in the topology, but not in the cluster.");
+                case UNKNOWN -> throw new IllegalStateException("The plan was refused for " + difference.name());
+            }
+        }
+        findDeletedMessages().ifPresent(findings::addLoss);
+    }
+
+    private void addDeletion(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
+        String reason = "The topology declares the consumer absent. " + describePosition(difference);
+        steps.consumers().delete(stream.id(), difference.name()).addWithReason(reason);
+        findings.addLoss(toLoss(difference, ConsumerLoss.Outcome.DELETED, reason));
+    }
+
+    private void addUpdate(ConsumerDifference difference, PlanBuilder steps) {
+        StepDraft step = steps.consumers().edit(stream.id(), difference.name(), difference.changes());
+        String undo = "restore the previous settings";
+        Set<String> settings =
+                difference.changes().stream().map(StreamSettingChange::setting).collect(Collectors.toSet());
+        String reason = describe(difference.changes()) + " The consumer keeps its position.";
+        if (settings.contains("filter_subject") || settings.contains("filter_subjects")) {
+            step.disruptive(undo).addWithReason(reason + " The new filter applies from there on.");
+        } else if (settings.contains("deliver_subject")) {
+            step.disruptive(undo)
+                    .addWithReason(reason + " nats-server rejects the change while the old subject has subscribers.");
+        } else if (settings.contains(ConsumerEdit.PAUSE_UNTIL) || settings.contains(StreamRequest.REPLICAS)) {
+            step.disruptive(undo).addWithReason(reason);
+        } else {
+            step.safe(undo).addWithReason(reason);
+        }
+    }
+
+    private void addRecreation(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
+        List<String> immutable = ConsumerEdit.findImmutable(difference.changes()).stream()
+                .map(StreamSettingChange::setting)
+                .toList();
+        String reason = Messages.format(
+                        "nats-server cannot update %s, so the consumer is deleted and created again. ", immutable)
+                + describePosition(difference) + " "
+                + describeNewStart(difference.declared().settings());
+        steps.consumers()
+                .recreate(stream.id(), stateOf(difference), difference.changes())
+                .addWithReason(describe(difference.changes()) + " " + reason);
+        findings.addLoss(toLoss(difference, ConsumerLoss.Outcome.LOST, reason));
+    }
+
+    private String describePosition(ConsumerDifference difference) {
+        ConsumerState.Now position = stateOf(difference).now();
+        if (position == null) {
+            return "Its position, which is unknown because it has no leader, is lost.";
+        }
+        return Messages.format(
+                "Its position is lost: it has acknowledged up to sequence %s, and has %s left to process.",
+                position.ackFloor(), Messages.formatCount(position.pending() + position.ackPending(), "message"));
+    }
+
+    private static String describeNewStart(DeclaredSettings settings) {
+        return switch (settings.text("deliver_policy")) {
+            case "all" -> "It then delivers all stored messages, including those that were already processed.";
+            case "new" -> "It then delivers only new messages, and skips those that were left.";
+            case "by_start_sequence" -> "It then starts at sequence " + settings.number("opt_start_seq") + ".";
+            case "by_start_time" -> "It then starts at " + Messages.quote(settings.text("opt_start_time")) + ".";
+            case "last_per_subject" -> "It then starts with the last message of each subject, and skips earlier ones.";
+            default -> "It then starts with the last message, and skips earlier ones.";
+        };
+    }
+
+    /** An interest stream deletes the messages that no remaining consumer needs, also during a recreation. */
+    private Optional<LossEntry> findDeletedMessages() {
+        List<ConsumerState> deleted = differences.stream()
+                .filter(difference -> difference.kind().losesPosition())
+                .map(this::stateOf)
+                .toList();
+        if (deleted.isEmpty() || !stream.state().config().hasInterestRetention()) {
+            return Optional.empty();
+        }
+        long unacknowledged = deleted.stream()
+                .map(consumer -> Optional.ofNullable(consumer.now()))
+                .mapToLong(position ->
+                        position.map(now -> now.pending() + now.ackPending()).orElse(stream.messages()))
+                .sum();
+        return Optional.of(LossReport.forDeletedInterest(
+                stream, deleted.stream().map(ConsumerState::name).toList(), unacknowledged));
+    }
+
+    private ConsumerState stateOf(ConsumerDifference difference) {
+        return stream.state().consumer(difference.name()).orElseThrow();
+    }
+
+    private ConsumerLoss toLoss(ConsumerDifference difference, ConsumerLoss.Outcome outcome, String reason) {
+        return new ConsumerLoss(stream.account(), stream.name(), List.of(difference.name()), outcome, reason);
+    }
+
+    private static String describe(List<StreamSettingChange> changes) {
+        return changes.stream()
+                .flatMap(change -> change.details().stream())
+                .map(SettingChange::describe)
+                .collect(Collectors.joining(", ", "", "."));
+    }
+}

@@ -1,0 +1,133 @@
+package io.stretchc.recovery.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.ConsumerRequests;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.run.JetStreamApi.Response;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The calls that create, update and delete consumers. Each reads the consumer's configuration first: it then changes
+ * only the values of its step, and does nothing if an earlier attempt has succeeded.
+ */
+record ConsumerCalls(JetStreamApi api) {
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+    /** What a call does with the current configuration. */
+    private interface Change {
+        Reply apply(String config) throws QueryFault;
+    }
+
+    Call create(CreateConsumer action) {
+        return call(
+                action,
+                "CREATE",
+                () -> sendCreation(action, action.config()),
+                config -> Reply.refused(
+                        Messages.format("""
+                the plan is stale: somebody else has created consumer `%s` of stream `%s` with other settings
+
+                The consumer was not changed. Create a new plan.""", action.consumer(), action.stream().path())));
+    }
+
+    Call edit(EditConsumer action) {
+        Call.Making refuse = () -> Reply.refused(
+                Messages.format("""
+                the plan is stale: consumer `%s` of stream `%s` no longer exists
+
+                Create a new plan.""", action.consumer(), action.stream().path()));
+        return call(action, "UPDATE", refuse, config -> update(action, config));
+    }
+
+    Call recreate(RecreateConsumer action) {
+        return call(action, "DELETE, then CREATE", () -> sendCreation(action, action.config()), config -> {
+            Reply deletion = sendDeletion(action);
+            return deletion.mayHaveSucceeded()
+                    ? sendCreation(action, StreamEdit.apply(config, action.changes()))
+                    : deletion;
+        });
+    }
+
+    Call delete(DeleteConsumer action) {
+        return new Call(subject("DELETE", action), RETRY_INTERVAL, () -> sendDeletion(action));
+    }
+
+    private Call call(ConsumerAction action, String operation, Call.Making ifMissing, Change ifDifferent) {
+        String detail =
+                "consumer " + action.consumer() + " of " + action.stream().name() + ": " + operation;
+        return new Call(detail, RETRY_INTERVAL, () -> {
+            Response info = api.request(action.stream().account(), subject("INFO", action), "");
+            if (info.hasError(ErrorCode.CONSUMER_NOT_FOUND)) {
+                return ifMissing.make();
+            }
+            JsonNode config = info.reply().tree().path("config");
+            if (!config.isObject()) {
+                return info.isSuccess() ? Reply.transientFailure("the response has no configuration") : info.toReply();
+            }
+            return changeIfNeeded(action, JsonText.toLine(config), ifDifferent);
+        });
+    }
+
+    private static Reply changeIfNeeded(ConsumerAction action, String config, Change change) throws QueryFault {
+        if (action.changes().stream().allMatch(value -> value.isAppliedIn(config))) {
+            return Reply.success("the consumer already has these values");
+        }
+        List<String> conflicts = action.describeConflicts(config);
+        if (conflicts.isEmpty()) {
+            return change.apply(config);
+        }
+        return Reply.refused(Messages.format("""
+                the plan is stale: consumer `%s` has changed since it was created
+
+                The consumer was not changed. Differences:%s
+
+                Create a new plan.""", action.consumer(), ApplyFailure.formatList(conflicts)));
+    }
+
+    /** An update keeps the pause that the consumer has, so that needs a request of its own. */
+    private Reply update(EditConsumer action, String config) throws QueryFault {
+        String stream = action.stream().name();
+        String updated = StreamEdit.apply(config, action.changes());
+        Response response = api.request(
+                action.stream().account(),
+                ConsumerRequests.subject(stream, action.consumer()),
+                ConsumerRequests.updating(stream, updated));
+        boolean changesPause =
+                action.changes().stream().anyMatch(change -> change.setting().equals(ConsumerEdit.PAUSE_UNTIL));
+        if (!response.isSuccess() || !changesPause) {
+            return response.toReply();
+        }
+        return api.request(action.stream().account(), subject("PAUSE", action), ConsumerRequests.pausing(updated))
+                .toReply();
+    }
+
+    private Reply sendCreation(ConsumerAction action, String config) throws QueryFault {
+        String stream = action.stream().name();
+        return api.request(
+                        action.stream().account(),
+                        ConsumerRequests.subject(stream, action.consumer()),
+                        ConsumerRequests.creating(stream, config))
+                .toReply();
+    }
+
+    private Reply sendDeletion(ConsumerAction action) throws QueryFault {
+        Response response = api.request(action.stream().account(), subject("DELETE", action), "");
+        return response.hasError(ErrorCode.CONSUMER_NOT_FOUND) ? response.toToleratedReply() : response.toReply();
+    }
+
+    private static String subject(String operation, ConsumerAction action) {
+        return "$JS.API.CONSUMER." + operation + "." + action.stream().name() + "." + action.consumer();
+    }
+}

@@ -1,0 +1,126 @@
+package io.stretchc.language.jetstream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.golden.GoldenFile;
+import io.stretchc.language.schema.TopologyKey;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The table of settings, the schema and the manual say the same. */
+class SettingTableTest {
+    private static final List<String> STREAM_KEYS = List.of(
+            "name", "kv", "object", "account", "state", "replicas", "num_replicas", "placement", "consumers", "extra");
+
+    private static final String INTRODUCTION = """
+            # Stream and consumer settings
+
+            Each setting has its name from the JetStream API. The [topology reference](topology.md) describes its values, and
+            [Streams and consumers](../stream-settings.md) explains the last two columns, and their exceptions.
+            """;
+
+    private final TopologyKey streams = child(Topologies.schema().explained(), "streams");
+
+    @Test
+    void theSchemaHasExactlyTheSettingsOfTheTable() {
+        assertSameSettings(streams, SettingTable.STREAM, STREAM_KEYS);
+        assertSameSettings(child(streams, "consumers"), SettingTable.CONSUMER, List.of("state", "extra"));
+    }
+
+    private static void assertSameSettings(TopologyKey parent, SettingTable table, List<String> otherKeys) {
+        Stream<String> settingKeys = table.settings().stream().flatMap(setting -> setting.keys().stream());
+        assertThat(parent.children())
+                .extracting(TopologyKey::simpleName)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(settingKeys, otherKeys.stream()).toList());
+        for (ApiSetting setting : table.settings()) {
+            TopologyKey key = child(parent, setting.name());
+            assertThat(key.type()).as(key.name()).startsWith(schemaTypeOf(setting.type()));
+            if (!setting.blockName().isEmpty()) {
+                assertSameSettings(key, setting.fields(), List.of());
+            }
+        }
+    }
+
+    private static String schemaTypeOf(ApiSetting.Type type) {
+        return switch (type) {
+            case TEXT, TIME, PERCENTAGE, SIZE, DURATION -> "string";
+            case FLAG -> "boolean";
+            case NUMBER, LIMIT -> "integer";
+            case TEXTS, DURATIONS, BLOCKS -> "list";
+            case MAP, BLOCK -> "mapping";
+        };
+    }
+
+    @Test
+    void settingsOfOneNameAreComparedAlike() {
+        assertThat(Stream.of(SettingTable.STREAM, SettingTable.CONSUMER).flatMap(SettingTableTest::withNested))
+                .allSatisfy(setting -> assertThat(
+                                SettingTable.findInAny(setting.name()).orElseThrow())
+                        .extracting(ApiSetting::type, ApiSetting::defaultText)
+                        .containsExactly(setting.type(), setting.defaultText()));
+    }
+
+    @Test
+    void constraintsNameOnlySettingsOfTheirTable() {
+        Map.of(
+                        SettingTable.STREAM, SettingConstraint.OF_STREAMS,
+                        SettingTable.ORIGIN, SettingConstraint.OF_ORIGINS,
+                        SettingTable.CONSUMER, SettingConstraint.OF_CONSUMERS)
+                .forEach((table, constraints) -> assertThat(
+                                constraints.stream().flatMap(rule -> Stream.of(rule.first(), rule.second())))
+                        .allSatisfy(term -> assertThat(table.find(term.setting()))
+                                .as(term.setting())
+                                .isPresent()));
+    }
+
+    @Test
+    void theManualListsTheTable() {
+        new GoldenFile(Path.of("src/docs/reference/jetstream-settings.md"))
+                .assertMatches(INTRODUCTION
+                        + section("Streams and buckets", SettingTable.STREAM, "no")
+                        + section("Mirrors and sources", SettingTable.ORIGIN, "no")
+                        + section("Consumers", SettingTable.CONSUMER, "by recreation"));
+    }
+
+    private static String section(String title, SettingTable table, String ifImmutable) {
+        var text = new StringBuilder(
+                "\n## " + title + "\n\n| Setting | Also | From | Can change | If omitted |\n|---|---|---|---|---|\n");
+        for (ApiSetting setting : table.settings()) {
+            String update = switch (setting.update()) {
+                case ALWAYS -> "yes";
+                case ENABLE -> "only to `true`";
+                case NEVER -> ifImmutable;
+            };
+            String omitted = switch (setting.omitted()) {
+                case RESET -> "reset";
+                case KEEP -> "kept";
+                case MERGE -> "[depends](../stream-settings.md#omitted-keys)";
+            };
+            String aliases =
+                    setting.aliases().stream().map(alias -> "`" + alias + "`").collect(Collectors.joining(", "));
+            text.append("| `%s` | %s | %s | %s | %s |\n"
+                    .formatted(setting.name(), aliases, setting.since(), update, omitted));
+        }
+        return text.toString();
+    }
+
+    private static Stream<ApiSetting> withNested(SettingTable table) {
+        return table.settings().stream()
+                .flatMap(setting -> Stream.concat(
+                        Stream.of(setting),
+                        setting.blockName().isEmpty() ? Stream.empty() : withNested(setting.fields())));
+    }
+
+    private static TopologyKey child(TopologyKey parent, String name) {
+        return parent.children().stream()
+                .filter(key -> key.simpleName().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}

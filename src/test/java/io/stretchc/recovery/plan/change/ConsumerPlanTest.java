@@ -1,0 +1,168 @@
+package io.stretchc.recovery.plan.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.change.diff.Diffs;
+import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.diff.Warning;
+import io.stretchc.change.diff.WarningCause;
+import io.stretchc.cluster.status.World;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.simulate.Proof;
+import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.steps.Risk;
+import io.stretchc.recovery.steps.Step;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plans and differences for declared consumers and deletions. The stream {@code foo} has the consumer {@code dur}. */
+class ConsumerPlanTest {
+    private static final String DECLARED = "replicas: 3, placement: ha1";
+
+    private final World world = World.healthy();
+
+    ConsumerPlanTest() {
+        world.stream("foo").consumerConfig =
+                "{\"durable_name\":\"dur\",\"ack_policy\":\"explicit\",\"ack_wait\":30000000000,\"max_waiting\":512}";
+    }
+
+    private static String topologyWith(String settings) {
+        return Topologies.STRETCH.replace(DECLARED, DECLARED + ", " + settings);
+    }
+
+    private PlanResult result(String settings) {
+        return LostSite.result(
+                world, Topologies.resolve(topologyWith(settings)), LostSite.change(List.of(), List.of()), null);
+    }
+
+    private Plan provedPlan(String settings) {
+        Plan plan = LostSite.planned(result(settings));
+        assertThat(prove(plan, topologyWith(settings)).violations()).isEmpty();
+        return plan;
+    }
+
+    private Proof prove(Plan plan, String topology) {
+        return Simulator.prove(
+                io.stretchc.recovery.simulate.World.of(world.snapshot(), Topologies.resolve(topology)), plan);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"consumers: []", "consumers: [{ name: dur }]", "consumers: [{ name: other, state: absent }]"})
+    void matchingUndeclaredAndAlreadyAbsentConsumersNeedNoPlan(String settings) {
+        assertThat(result(settings)).isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    @Test
+    void consumersAreDeletedBeforeOthersAreCreated() {
+        Plan plan = provedPlan("consumers: [{ name: next }, { name: dur, state: absent }]");
+
+        assertThat(LostSite.ids(plan))
+                .containsExactly("census", "delete-consumer-APP-foo-dur", "create-consumer-APP-foo-next", "verify");
+        assertThat(plan.consumers()).extracting(ConsumerLoss::outcome).containsExactly(ConsumerLoss.Outcome.DELETED);
+        assertThat(plan.pointOfNoReturn()).hasToString("delete-consumer-APP-foo-dur");
+    }
+
+    @Test
+    void anUpdateRisksNothing() {
+        Plan plan = provedPlan("consumers: [{ name: dur, ack_wait: 45s }]");
+
+        assertThat(plan.steps()).extracting(Step::risk).containsOnly(Risk.SAFE);
+        assertThat(plan.consumers()).isEmpty();
+        assertThat(plan.title()).isEqualTo("Update consumer APP/foo/dur");
+    }
+
+    @Test
+    void recreatingAConsumerOfAnInterestStreamReportsItsMessages() {
+        world.stream("foo").retention = "interest";
+
+        Plan plan = provedPlan("retention: interest, consumers: [{ name: dur, deliver_policy: new }]");
+
+        assertThat(plan.pointOfNoReturn()).hasToString("recreate-consumer-APP-foo-dur");
+        assertThat(plan.consumers()).extracting(ConsumerLoss::outcome).containsExactly(ConsumerLoss.Outcome.LOST);
+        assertThat(plan.losses())
+                .extracting(LossEntry::deleted)
+                .containsExactly(new LossEntry.Deletion(2, /* upperBound= */ true));
+    }
+
+    @Test
+    void aConsumerWhoseSettingsAreUnknownIsNotGuessedAt() {
+        world.stream("foo").unseen.add("lost");
+
+        assertThat(result("consumers: [{ name: lost }]")).isInstanceOf(PlanResult.Refused.class);
+        assertThat(LostSite.ids(provedPlan("consumers: [{ name: lost, state: absent }]")))
+                .contains("delete-consumer-APP-foo-lost");
+    }
+
+    @Test
+    void aNewStreamGetsItsConsumersAndIsThenSealed() {
+        world.without("foo");
+
+        assertThat(LostSite.ids(provedPlan("sealed: true, consumers: [{ name: dur }]")))
+                .containsSequence("create-APP-foo", "create-consumer-APP-foo-dur", "seal-APP-foo");
+    }
+
+    @Test
+    void aDeletionIsIrreversibleCountsTheMessagesAndIsTheOnlyStepOfItsStream() {
+        world.stream("foo").leader = "us_1";
+
+        Plan plan = provedPlan("state: absent");
+
+        assertThat(LostSite.ids(plan)).filteredOn(id -> id.endsWith("foo")).containsExactly("delete-APP-foo");
+        assertThat(plan.pointOfNoReturn()).hasToString("delete-APP-foo");
+        assertThat(plan.losses())
+                .extracting(LossEntry::deleted)
+                .containsExactly(new LossEntry.Deletion(5, /* upperBound= */ false));
+    }
+
+    @Test
+    void theSimulatorRejectsTheDeletionOfAStreamThatIsNotDeclaredAbsent() {
+        assertThat(prove(provedPlan("state: absent"), Topologies.STRETCH).holds())
+                .isFalse();
+    }
+
+    @Test
+    void aFailoverIgnoresThatAStreamIsDeclaredAbsent() {
+        ResolvedTopology topology = Topologies.resolve(LostSite.TEXT.replace(DECLARED, DECLARED + ", state: absent"));
+
+        Plan plan = LostSite.planned(
+                LostSite.result(LostSite.of("2.10.27"), topology, new Scenario.Recover(new SiteName("us")), null));
+
+        assertThat(LostSite.ids(plan)).contains("move-APP-foo").doesNotContain("delete-APP-foo");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "state: absent                               | stream-deletion",
+                "consumers: [{ name: dur, state: absent }]   | consumer-position",
+                "consumers: [{ name: dur, ack_policy: all }] | consumer-position",
+                "consumers: [{ name: dur, max_deliver: 3 }]  | ''",
+                "consumers: [{ name: dur }, { name: next }]  | ''"
+            })
+    void aReviewMustAcknowledgeDeletionsAndRecreations(String settings, String findings) {
+        TopologyDiff diff = Diffs.of(topologyWith("consumers: [{ name: dur }]"), topologyWith(settings), null);
+
+        assertThat(diff.hasDifferences()).isTrue();
+        assertThat(diff.warnings(Warning.Severity.CRITICAL).stream()
+                        .map(warning -> ((WarningCause.Critical) warning.cause()).idPrefix())
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(findings);
+        assertThat(Diffs.of(topologyWith(settings), topologyWith(settings), null)
+                        .hasDifferences())
+                .isFalse();
+    }
+}
