@@ -3,6 +3,7 @@ package io.stretchc.cluster.snapshot;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.compile.OriginalStart;
 import io.stretchc.platform.json.JsonText;
 import java.util.Map;
 
@@ -40,6 +41,13 @@ public final class ParsedConsumerConfig {
     /** Returns whether the consumer has a subject filter. */
     public boolean isFiltered() {
         return fields.has("filter_subject") || fields.has("filter_subjects");
+    }
+
+    /** Returns the sequence at which its owner wants it to start; 0 if there is none, or if a restore has chosen it. */
+    public long chosenStartSequence() {
+        return OriginalStart.find(fields).isPresent()
+                ? 0
+                : fields.path("opt_start_seq").asLong();
     }
 
     public Map<String, String> metadata() {

@@ -152,6 +152,9 @@ final class ConsumerChecks {
         String name = Messages.quote(consumer.name());
         long streamEnd = stream.maxOverReplicas(StreamState.Replica::lastSequence);
         long consumerEnd = Math.max(position.ackFloor(), position.delivered());
+        if (consumerEnd > streamEnd && consumerEnd < consumer.parsedConfig().chosenStartSequence()) {
+            return; // It waits for the stream to reach its start.
+        }
         if (position.ackFloor() > position.delivered()) {
             findings.addConsumerProblem(
                     IV210, CONSUMER_NOT_INTACT, stream, consumer, """

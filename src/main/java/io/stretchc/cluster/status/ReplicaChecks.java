@@ -136,13 +136,13 @@ final class ReplicaChecks {
     /**
      * Checks that a mirror does not end after its origin. That happens when the origin was restored or recreated, and
      * nothing is copied until it has passed the mirror. Under load, a mirror that is queried later seems slightly
-     * ahead.
+     * ahead. One that waits for the origin to reach its start sequence has copied nothing yet.
      */
     static void checkMirrorNotAhead(CheckContext context, StreamState stream, FindingCollector findings) {
         StreamState origin = stream.config()
                 .parsed()
                 .mirror()
-                .filter(mirror -> !mirror.isExternal())
+                .filter(mirror -> !mirror.isExternal() && lastSequence(stream) >= mirror.startSequence())
                 .flatMap(mirror -> context.snapshot().stream(stream.account(), mirror.name()))
                 .orElse(null);
         if (origin == null || origin.now().leader() == null) {

@@ -347,6 +347,20 @@ final class HealthChecksTest {
 
     /** The origin was restored from an older copy. */
     @Test
+    void mirrorAndConsumerThatWaitForTheirStartSequenceAreNotAhead() {
+        World world = World.healthy().with("copy", new World.Stream("us_1", "us_2", "emea_1"));
+        world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\",\"opt_start_seq\":6}";
+        world.stream("foo").messages.replaceAll((s, n) -> 2L);
+        world.stream("foo").consumerConfig = "{\"opt_start_seq\":6}";
+        assertThat(invariants(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
+                .isEmpty();
+
+        world.stream("foo").consumerConfig = "{\"opt_start_seq\":5}";
+        assertThat(invariants(evaluate(world, world.snapshot(), null), Verdict.BROKEN))
+                .containsExactly(Invariant.IV210);
+    }
+
+    @Test
     void mirrorAheadOfAnIdleOriginIsAViolation() {
         World world = World.healthy().with("copy", new World.Stream("us_1", "us_2", "emea_1"));
         world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\"}";
