@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
             "  stretchc import values.yaml --cluster shop-nats   # Helm values; the pods are shop-nats-0, ...",
             "  stretchc import configs/ --cluster ORDERS   # select one of several clusters",
             "  stretchc import configs/ --context admin   # add the streams of the live cluster",
-            "  stretchc import --context admin   # from the live cluster only"
+            "  stretchc import orders.json nack/ --account SHOP   # only streams and consumers",
+            "  stretchc import --context admin    # from the live cluster only"
         })
 final class ImportCommand extends AbstractCommand {
 
@@ -39,7 +40,7 @@ final class ImportCommand extends AbstractCommand {
             paramLabel = "[FILE...]",
             hideParamSyntax = true,
             description =
-                    "The configuration files of all servers, or directories that contain them. Also accepts Kubernetes manifests, values of the official Helm chart, Compose files and systemd units. Helm values and Compose files are merged in the given order.")
+                    "The configuration files of all servers, or directories that contain them. Also accepts Kubernetes manifests, values of the official Helm chart, Compose files, systemd units, and streams and consumers as JSON of the nats CLI or as NACK resources. Helm values and Compose files are merged in the given order.")
     private List<String> configFiles = List.of();
 
     @Option(
@@ -61,8 +62,15 @@ final class ImportCommand extends AbstractCommand {
     @Option(
             names = "--helm-release",
             paramLabel = "NAME",
-            description = "The name of the Helm release, from which the pods get their names (default: that of --cluster).")
+            description =
+                    "The name of the Helm release, from which the pods get their names (default: that of --cluster).")
     private @Nullable String helmRelease;
+
+    @Option(
+            names = "--account",
+            paramLabel = "NAME",
+            description = "The account of the streams that files define (default: the only account with JetStream).")
+    private @Nullable String account;
 
     @Option(
             names = "--server-version",
@@ -86,6 +94,7 @@ final class ImportCommand extends AbstractCommand {
                 .run(
                         configFiles,
                         new ReleaseNaming(helmRelease, cluster, null),
+                        account,
                         version,
                         snapshotFile,
                         connectionOptions.connection(),

@@ -1,72 +1,49 @@
 package io.stretchc.importer;
 
-import io.stretchc.compiler.compile.JsonRedaction;
-import io.stretchc.compiler.compile.OriginalPlacement;
-import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfNormalizer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.compile.ConsumerDefaults;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.ImpliedSettings;
+import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.StreamName;
-import io.stretchc.platform.text.Messages;
-import java.time.Duration;
+import io.stretchc.platform.json.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the streams of a running cluster to their form in the topology, with one placement for each set of tags. */
+/** Converts streams and their consumers to their form in the topology, with one placement for each set of tags. */
 final class StreamImporter {
-    /** The fields of a stream configuration that have the same name in the topology, in the order of the output. */
-    private static final List<String> FIELDS_WITH_SAME_NAME = List.of(
-            "description",
-            "subjects",
-            "storage",
-            "retention",
-            "discard",
-            "discard_new_per_subject",
-            "max_msgs",
-            "max_bytes",
-            "max_msgs_per_subject",
-            "max_msg_size",
-            "max_consumers",
-            "compression",
-            "allow_direct",
-            "mirror_direct",
-            "deny_delete",
-            "deny_purge",
-            "no_ack",
-            "first_seq",
-            "republish",
-            "subject_transform");
+    /** The fields of a stream configuration that are not in its {@link SettingTable}. */
+    private static final Set<String> OWN_FIELDS = Set.of("name", StreamRequest.REPLICAS, "placement");
 
-    private static final Set<String> SIZE_FIELDS = Set.of("max_bytes", "max_msg_size");
-
-    /** The keys of a mirror or source in the topology. The JetStream API prefixes some with {@code opt_}. */
-    private static final Set<String> ORIGIN_KEYS = Set.of("name", "filter_subject", "start_seq", "start_time");
-
-    /** Values that mean "default" in whichever field they occur. */
-    private static final Set<Object> DEFAULT_VALUES =
-            Set.of(false, -1L, 0L, "limits", "file", "old", "none", "", List.of());
-
-    private static final long DEFAULT_DUPLICATE_WINDOW_NANOS =
-            Duration.ofMinutes(2).toNanos();
     private static final int MAX_KV_HISTORY = 64;
+    private static final int MAX_PLACEMENT_NAME_LENGTH = 56;
 
-    private final SiteGuess sites;
+    private final Function<@Nullable String, @Nullable String> siteOfServer;
     private final Map<List<String>, String> placementsByTags = new LinkedHashMap<>();
     private final Map<String, Set<String>> leaderSitesByPlacement = new LinkedHashMap<>();
 
-    StreamImporter(SiteGuess sites) {
-        this.sites = sites;
+    StreamImporter(Function<@Nullable String, @Nullable String> siteOfServer) {
+        this.siteOfServer = siteOfServer;
     }
 
-    /** Imports the streams in the given order. Fields that the topology cannot express are named in a comment. */
+    /** Imports the streams in the given order. {@link StreamFidelity} finds what is left out. */
     List<YamlMap> importStreams(List<StreamConf> streams) {
         var result = new ArrayList<YamlMap>();
         for (StreamConf stream : streams) {
-            YamlMap imported = importStream(stream.account(), stream.settings());
-            String leaderSite = sites.siteOf(stream.leader());
+            YamlMap imported = importStream(stream);
+            String leaderSite = siteOfServer.apply(stream.leader());
             if (leaderSite != null) {
                 String placement = String.valueOf(imported.get("placement"));
                 leaderSitesByPlacement
@@ -93,189 +70,96 @@ final class StreamImporter {
         return placements;
     }
 
-    private YamlMap importStream(String account, ConfBlock conf) {
-        // A field is removed from this set when it is imported; what remains has no key in the topology.
-        Set<String> pending = findNonDefaultFields(conf);
-        pending.removeAll(Set.of("name", "num_replicas", "placement", "metadata"));
-        var redacted = new TreeSet<String>();
-        if (JsonRedaction.PLACEHOLDER.equals(conf.get("description"))) {
-            pending.remove("description");
-            redacted.add("description");
+    private YamlMap importStream(StreamConf source) {
+        ObjectNode config = source.config().deepCopy();
+        config.set(StreamRequest.PLACEMENT_CLUSTER, config.path("placement").path("cluster"));
+        if (config.path("duplicate_window").asLong() == source.defaultDuplicateWindow()) {
+            config.remove("duplicate_window");
         }
-
-        var stream = new YamlMap().add("name", String.valueOf(conf.get("name"))).add("account", account);
-        if (!Long.valueOf(1).equals(conf.get("num_replicas"))) {
-            stream.add("replicas", conf.get("num_replicas"));
+        Optional<String> bucketKey = findBucketKey(source);
+        String name = source.name();
+        var stream = new YamlMap()
+                .add(bucketKey.orElse("name"), bucketKey.isPresent() ? name.substring(name.indexOf('_') + 1) : name)
+                .add("account", source.account());
+        int replicas = config.path(StreamRequest.REPLICAS).asInt();
+        if (replicas != 1) {
+            stream.put("replicas", replicas);
         }
-        stream.add("placement", findOrCreatePlacement(conf.block("placement").list("tags")));
-        importPlainFields(conf, pending, stream);
-        if (pending.remove("mirror")) {
-            stream.put("mirror", importOrigin(conf.block("mirror"), pending));
-        }
-        if (pending.remove("sources") && conf.get("sources") instanceof List<?> sources) {
-            stream.put(
-                    "sources",
-                    sources.stream()
-                            .map(source -> importOrigin((ConfBlock) source, pending))
-                            .toList());
-        }
-        stream.add("metadata", importMetadata(conf.block("metadata"), redacted));
-
-        if (!pending.isEmpty()) {
-            stream.put(
-                    "# left",
-                    "Not imported, because a topology cannot declare them: " + String.join(", ", pending) + ".");
-        }
-        if (!redacted.isEmpty()) {
-            stream.put(
-                    "# redacted",
-                    "Not imported, because they may be secrets (the stream keeps them): " + Messages.quoteAll(redacted)
-                            + ".");
-        }
-        return isBucket(stream) ? toBucket(stream) : stream;
+        stream.add(
+                "placement",
+                findOrCreatePlacement(JsonText.texts(config.path("placement").path("tags"))));
+        stream.putAll(bucketKey
+                .map(key -> importBucketSettings(key, config))
+                .orElseGet(
+                        () -> ApiSettingWriter.write(config, SettingTable.STREAM, ImpliedSettings.ofStream(config))));
+        return stream.add(
+                        DeclaredSettings.EXTRA, ApiSettingWriter.writeUnknown(config, SettingTable.STREAM, OWN_FIELDS))
+                .add(
+                        "consumers",
+                        source.consumers().stream()
+                                .map(consumer -> importConsumer(source, consumer))
+                                .toList());
     }
 
-    private static Set<String> findNonDefaultFields(ConfBlock conf) {
-        var names = new TreeSet<String>();
-        conf.forEach((name, value) -> {
-            if (!DEFAULT_VALUES.contains(value) && !(value instanceof ConfBlock block && block.isEmpty())) {
-                names.add(name);
-            }
-        });
-        return names;
+    /** Returns {@code kv} or {@code object} if clients can use the stream as such a bucket. */
+    private static Optional<String> findBucketKey(StreamConf stream) {
+        List<String> expected =
+                stream.config().hasNonNull("mirror") ? List.of() : new StreamName(stream.name()).bucketSubjects();
+        List<String> subjects = JsonText.texts(stream.config().path("subjects")).stream()
+                .sorted()
+                .toList();
+        if (!stream.name().matches("(KV|OBJ)_[A-Za-z0-9_-]{1,200}") || !subjects.equals(expected)) {
+            return Optional.empty();
+        }
+        return Optional.of(stream.name().startsWith("KV_") ? "kv" : "object");
     }
 
-    private @Nullable String findOrCreatePlacement(List<?> tags) {
-        if (tags.isEmpty()) {
-            return null;
-        }
-        return placementsByTags.computeIfAbsent(
-                tags.stream().map(Object::toString).toList(),
-                key -> String.join("-", key).replaceAll("[^A-Za-z0-9_-]", "-"));
-    }
-
-    private static void importPlainFields(ConfBlock conf, Set<String> pending, YamlMap stream) {
-        for (String name : FIELDS_WITH_SAME_NAME) {
-            if (pending.remove(name)) {
-                Object value = conf.get(name);
-                stream.add(
-                        name,
-                        SIZE_FIELDS.contains(name) && value instanceof Long bytes ? Sizes.abbreviate(bytes) : value);
-            }
-        }
-        if (pending.remove("allow_rollup_hdrs")) {
-            stream.put("allow_rollup", true);
-        }
-        if (pending.remove("max_age") && conf.get("max_age") instanceof Long nanos) {
-            stream.put("max_age", ConfNormalizer.formatNanos(nanos));
-        }
-        if (pending.remove("duplicate_window")
-                && conf.get("duplicate_window") instanceof Long nanos
-                && nanos != DEFAULT_DUPLICATE_WINDOW_NANOS) {
-            stream.put("duplicate_window", ConfNormalizer.formatNanos(nanos));
-        }
-    }
-
-    /** Returns the user's metadata, and adds the keys whose values the snapshot hides to {@code redacted}. */
-    private static YamlMap importMetadata(ConfBlock conf, Set<String> redacted) {
-        var metadata = new YamlMap();
-        conf.forEach((name, value) -> {
-            if (OriginalPlacement.isReservedKey(name)) {
-                return;
-            }
-            if (JsonRedaction.PLACEHOLDER.equals(value)) {
-                redacted.add("metadata." + name);
-            } else {
-                metadata.put(name, value.toString());
-            }
-        });
-        return metadata;
-    }
-
-    /** Returns whether clients can use the stream as a key-value or object bucket. */
-    private static boolean isBucket(YamlMap stream) {
-        String name = String.valueOf(stream.get("name"));
-        boolean hasValidHistory =
-                stream.get("max_msgs_per_subject") instanceof Long history && history > 0 && history <= MAX_KV_HISTORY;
-        return name.matches("(KV|OBJ)_[A-Za-z0-9_-]+")
-                && new StreamName(name).bucketSubjects().equals(stream.get("subjects"))
-                && (hasValidHistory || !name.startsWith("KV_"));
-    }
-
-    /** Rewrites a stream with the keys of a bucket, whose defaults differ from those of a stream. */
-    private static YamlMap toBucket(YamlMap stream) {
-        String name = String.valueOf(stream.get("name"));
-        boolean isKeyValue = name.startsWith("KV_");
-        var bucket = new YamlMap().add(isKeyValue ? "kv" : "object", name.substring(name.indexOf('_') + 1));
-        stream.forEach((key, value) -> {
+    /** A bucket has other defaults than a stream, and keys of its own for two settings. */
+    private static YamlMap importBucketSettings(String bucketKey, ObjectNode config) {
+        boolean isKeyValue = bucketKey.equals("kv");
+        ObjectNode implied = isKeyValue ? ImpliedSettings.ofKeyValueBucket() : ImpliedSettings.ofObjectStore();
+        implied.setAll(ImpliedSettings.ofStream(config));
+        implied.set("subjects", config.path("subjects"));
+        long history = config.path("max_msgs_per_subject").asLong();
+        boolean hasHistory = isKeyValue && history > 0 && history <= MAX_KV_HISTORY;
+        var bucket = new YamlMap();
+        ApiSettingWriter.write(config, SettingTable.STREAM, implied).forEach((key, value) -> {
             switch (key) {
-                case "name", "subjects" -> {}
                 case "max_age" -> bucket.put("ttl", value);
-                case "max_msgs_per_subject" -> bucket.put(isKeyValue ? "history" : key, value);
+                case "max_msgs_per_subject" -> bucket.put(hasHistory ? "history" : key, value);
                 default -> bucket.put(key, value);
             }
         });
-        bucket.remove("history", 1L);
-        invertDefault(bucket, "allow_direct");
-        invertDefault(bucket, "allow_rollup");
-        if (isKeyValue) {
-            invertDefault(bucket, "deny_delete");
-        } else {
-            bucket.remove("deny_delete", true);
-        }
-        if (!bucket.remove("discard", "new")) {
-            bucket.put("discard", "old");
-        }
         return bucket;
     }
 
-    /** For a flag that is on by default in a bucket: omits it if it is on, and states it if it is off. */
-    private static void invertDefault(YamlMap bucket, String flag) {
-        if (!bucket.remove(flag, true)) {
-            bucket.put(flag, false);
-        }
-    }
-
-    /** Imports a mirror or source, and adds the fields that the topology cannot express to {@code pending}. */
-    private static YamlMap importOrigin(ConfBlock conf, Set<String> pending) {
-        var origin = new YamlMap();
-        String apiPrefix = conf.block("external").text("api");
-        conf.forEach((name, value) -> {
-            String key = name.replaceFirst("^opt_", "");
-            if (ORIGIN_KEYS.contains(key)) {
-                origin.put(key, value);
-            } else if (name.equals("external") && apiPrefix != null) {
-                putExternal(origin, apiPrefix, conf.block("external").text("deliver"));
-            } else if (name.equals("subject_transforms") && value instanceof List<?> transforms) {
-                origin.put(
-                        name,
-                        transforms.stream()
-                                .map(transform -> importTransform((ConfBlock) transform))
-                                .toList());
-            } else {
-                pending.add("the origin's " + name);
+    private static YamlMap importConsumer(StreamConf stream, JsonNode source) {
+        ObjectNode config = source.deepCopy();
+        var consumer = new YamlMap()
+                .add("name", config.remove(ConsumerSpec.DURABLE_NAME).asText());
+        ConsumerDefaults defaults = stream.defaultsOf(source);
+        for (ApiSetting setting : SettingTable.CONSUMER.settings()) {
+            if (ApiValues.areEquivalent(setting.name(), config.path(setting.name()), defaults.valueOf(setting))) {
+                config.remove(setting.name());
             }
-        });
-        return origin;
+        }
+        consumer.putAll(ApiSettingWriter.write(config, SettingTable.CONSUMER, ImpliedSettings.ofConsumer(source)));
+        return consumer.add(
+                DeclaredSettings.EXTRA, ApiSettingWriter.writeUnknown(config, SettingTable.CONSUMER, Set.of()));
     }
 
-    private static void putExternal(YamlMap origin, String apiPrefix, @Nullable String deliverPrefix) {
-        if (deliverPrefix != null && !deliverPrefix.isEmpty()) {
-            origin.put("external", new YamlMap().add("api", apiPrefix).add("deliver", deliverPrefix));
-        } else if (apiPrefix.matches("\\$JS\\.[^.]+\\.API")) {
-            origin.put("domain", apiPrefix.substring("$JS.".length(), apiPrefix.length() - ".API".length()));
-        } else if (!apiPrefix.isEmpty()) {
-            origin.put("external", new YamlMap().add("api", apiPrefix));
-        }
+    private @Nullable String findOrCreatePlacement(List<String> tags) {
+        return tags.isEmpty() ? null : placementsByTags.computeIfAbsent(tags, this::newPlacementName);
     }
 
-    private static YamlMap importTransform(ConfBlock conf) {
-        String source = conf.text("src");
-        String destination = conf.text("dest");
-        var transform = new YamlMap().add("src", source == null || source.isEmpty() ? ">" : source);
-        if (destination != null && !destination.isEmpty()) {
-            transform.put("dest", destination);
+    /** Different tags can give the same name, which then gets a number. */
+    private String newPlacementName(List<String> tags) {
+        String joined = String.join("-", tags).replaceAll("[^A-Za-z0-9_-]", "-");
+        String base = joined.substring(0, Math.min(joined.length(), MAX_PLACEMENT_NAME_LENGTH));
+        String name = base;
+        for (int number = 2; placementsByTags.containsValue(name); number++) {
+            name = base + "-" + number;
         }
-        return transform;
+        return name;
     }
 }

@@ -100,7 +100,7 @@ public final class TopologyImporter {
         topology.add("tls", new TlsImporter(version, secrets).importListeners(servers));
         addGateway(topology);
         addAccess(topology);
-        var streamImporter = new StreamImporter(siteGuess);
+        var streamImporter = new StreamImporter(siteGuess::siteOf);
         List<YamlMap> importedStreams = streamImporter.importStreams(streams);
         topology.add("placements", streamImporter.placements()).add("streams", importedStreams);
         topology.put(HEADER_COMMENT, formatHeader());

@@ -36,12 +36,14 @@ public final class ImportText {
      * Renders the report.
      *
      * @param changes the differences between the imported configurations and those that the topology compiles to
+     * @param streamDifferences a sentence for each difference in streams and consumers
      * @param unverified the parts of the input that could not be compared
      * @param secrets the files and variables that the servers read besides their configurations
      * @param secretsDirectory where the files with secrets were written, or null if they were not
      */
     public static String render(
             List<ServerChange> changes,
+            List<String> streamDifferences,
             List<UnverifiedPart> unverified,
             List<ServerConf> servers,
             TopologyImporter.Imported imported,
@@ -60,10 +62,27 @@ public final class ImportText {
         Collection<Difference> differences = findDifferences(changes, servers);
         report.addDifferences(differences, source, servers.size());
         report.addUnverified(unverified);
-        if (differences.isEmpty() && unverified.isEmpty()) {
+        report.addStreamDifferences(streamDifferences);
+        if (differences.isEmpty() && unverified.isEmpty() && streamDifferences.isEmpty()) {
             report.text.add("\nThe compiled configurations are equivalent to " + source + ".\n");
         }
         return screen.wrapLines(report.text.toString());
+    }
+
+    /** Renders the report for files that define streams, but no servers. */
+    public static String renderOnlyStreams(List<String> differences, Screen screen) {
+        var report = new ImportText(screen);
+        report.addStreamDifferences(differences);
+        report.text.add(
+                "\nThe files have no servers, so the result is only a part of a topology. Copy it into yours, and run `stretchc validate` on that.\n");
+        return screen.wrapLines(report.text.toString());
+    }
+
+    private void addStreamDifferences(List<String> differences) {
+        if (!differences.isEmpty()) {
+            text.add("\nThe topology does not reproduce all streams and consumers:\n\n" + String.join("\n", differences)
+                    + "\n");
+        }
     }
 
     private void addSecretFiles(SecretFiles secrets, @Nullable String directory) {

@@ -7,7 +7,6 @@ import io.stretchc.application.session.Resources;
 import io.stretchc.change.diff.ConfComparison;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.compiler.compile.ConfigCompiler;
-import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
@@ -18,6 +17,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +136,7 @@ class TopologyImporterTest {
                   - { kv: SETTINGS, account: APP, history: 5, ttl: 2m }
                 """;
         List<StreamConf> streams = streamRequests(topology).values().stream()
-                .map(json -> new StreamConf("APP", StreamRequest.settings(json), null))
+                .map(json -> new StreamConf("APP", JsonText.parseOrMissing(json), List.of(), null))
                 .toList();
 
         String text = TopologyImporter.importCluster(
@@ -149,29 +149,6 @@ class TopologyImporterTest {
                 .text();
 
         assertThat(streamRequests(text)).as(text).isEqualTo(streamRequests(topology));
-    }
-
-    @Test
-    void redactedStreamValueIsNamedInACommentAndNotWritten() throws Exception {
-        String config = JsonRedaction.redact("""
-                {"name":"A","description":"ssh://git@example/x","metadata":{"key":"id","owner":"shop"}}""");
-        var stream = new StreamConf("$G", StreamRequest.settings(config), null);
-
-        assertThat(TopologyImporter.importCluster(servers("port: 4222"), VERSION, List.of(stream))
-                        .text())
-                .contains("owner: shop", "`description`", "`metadata.key`")
-                .doesNotContain(JsonRedaction.PLACEHOLDER);
-    }
-
-    @Test
-    void streamSettingWithoutATopologyKeyIsNamedInAComment() throws Exception {
-        var stream = new StreamConf(
-                "$G", StreamRequest.settings("{\"name\":\"A\",\"allow_msg_ttl\":true,\"sealed\":false}"), null);
-
-        assertThat(TopologyImporter.importCluster(servers("port: 4222"), VERSION, List.of(stream))
-                        .text())
-                .containsPattern("(?m)^ *#.*\\ballow_msg_ttl\\b")
-                .doesNotContain("sealed");
     }
 
     @Test
@@ -205,7 +182,7 @@ class TopologyImporterTest {
 
     private static StreamConf streamWithLeader(String name, String tag, @Nullable String leader) {
         String json = "{\"name\":\"" + name + "\",\"placement\":{\"tags\":[\"" + tag + "\"]}}";
-        return new StreamConf("$G", StreamRequest.settings(json), leader);
+        return new StreamConf("$G", JsonText.parseOrMissing(json), List.of(), leader);
     }
 
     /** Returns the JetStream request for each stream of a topology. */

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -89,9 +90,17 @@ public final class ConfFiles {
 
     /** Reads the servers of the named cluster, or all. Other files in a directory are skipped with a message. */
     static ServerInput readInput(List<String> names, ReleaseNaming naming, Console console) throws ConfException {
+        return findInput(names, naming, console)
+                .orElseThrow(() -> new ConfException(
+                        names.get(0), "no nats-server configuration found\n\nPass the configuration file itself."));
+    }
+
+    /** Like {@link #readInput}, for files that need not have a server. */
+    static Optional<ServerInput> findInput(List<String> names, ReleaseNaming naming, Console console)
+            throws ConfException {
         var reader = new ConfFiles(console, naming);
         List<ParsedServer> parsed = reader.readServers(names);
-        return reader.select(parsed, naming.cluster());
+        return parsed.isEmpty() ? Optional.empty() : Optional.of(reader.select(parsed, naming.cluster()));
     }
 
     private List<ParsedServer> readServers(List<String> names) throws ConfException {
@@ -114,8 +123,6 @@ public final class ConfFiles {
         List<ParsedServer> servers = dropFragments();
         if (servers.isEmpty()) {
             context.unverified().forEach(part -> console.say("Warning: " + part.describe()));
-            throw new ConfException(
-                    names.get(0), "no nats-server configuration found\n\nPass the configuration file itself.");
         }
         return servers;
     }
@@ -216,8 +223,8 @@ public final class ConfFiles {
         var reader = new ConfReader(files::read, context::useShellVariable);
         ConfBlock conf = reader.read(file, text);
         countValues(reader, file);
-        ServerConf server =
-                ServerConf.of(file, conf).withDigest(ConfigDigest.of(conf, reader).orElse(null));
+        ServerConf server = ServerConf.of(file, conf)
+                .withDigest(ConfigDigest.of(conf, reader).orElse(null));
         // What a missing include would add is unknown.
         boolean looksLikeServer = ServerConf.isServerConfiguration(conf) || conf.containsKey("include");
         Evidence ofContent = looksLikeServer ? Evidence.TYPICAL_SETTINGS : Evidence.NONE;

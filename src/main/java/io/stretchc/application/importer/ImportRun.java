@@ -16,21 +16,18 @@ import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.importer.StreamConf;
+import io.stretchc.importer.StreamDefinitions;
 import io.stretchc.importer.TopologyImporter;
 import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.topology.Access;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.OwnerOnly;
@@ -54,6 +51,7 @@ public record ImportRun(Console console) {
      * Writes the topology.
      *
      * @param naming the cluster to select if the files describe several, and the name of a Helm release
+     * @param account the account of the streams that files define; null to derive it from the servers
      * @param version the running version; null for that of the snapshot, or else the newest of 2.12
      * @param snapshotFile a file that {@code observe} wrote; null to observe the live cluster, or to use only the files
      * @param connection the options for the live cluster. Without a snapshot, the cluster is observed if there are no
@@ -64,55 +62,76 @@ public record ImportRun(Console console) {
     public ExitCode run(
             List<String> files,
             ReleaseNaming naming,
+            @Nullable String account,
             @Nullable ServerVersion version,
             @Nullable String snapshotFile,
             Connection connection,
             String output,
             @Nullable String secrets)
             throws QueryFault, CredentialsException {
-        String cluster = naming.cluster();
-        ClusterSnapshot observed = null;
-        if (snapshotFile != null) {
-            observed = SnapshotFile.read(snapshotFile, console);
-        } else if (files.isEmpty() || !connection.equals(Connection.NONE)) {
-            observed = observe(connection, cluster);
-        }
-        if (observed != null && files.isEmpty()) {
-            ReportedServers.findUnreported(observed)
-                    .forEach(s -> console.say("Skipped server " + Messages.sanitize(s)
-                            + ": it reported no settings, and is probably down."));
-        }
         try {
-            ServerInput input = files.isEmpty() && observed != null
-                    ? ServerInput.ofReported(
-                            ClusterFilter.ofCluster(cluster, ReportedServers.readForImport(observed), console))
-                    : ConfFiles.readInput(files, naming, console);
-            List<ServerConf> servers = input.servers();
-            List<String> clusters = TopologyImporter.clusterNames(servers);
-            if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
-                return console.fail(
-                        ExitCode.USAGE,
-                        "cannot tell which cluster to import\n\nClusters found: " + Messages.quoteAll(clusters)
-                                + ". Select one with --cluster.");
+            StreamFiles streamFiles = StreamFiles.read(files);
+            ClusterSnapshot observed = null;
+            if (snapshotFile != null) {
+                observed = SnapshotFile.read(snapshotFile, console);
+            } else if (files.isEmpty() || !connection.equals(Connection.NONE)) {
+                observed = observe(connection, naming.cluster());
             }
-            if (clusters.isEmpty() && servers.size() > 1 && servers.stream().noneMatch(ServerConf::isClustered)) {
-                return console.fail(
-                        ExitCode.USAGE,
-                        "the servers are not clustered: "
-                                + Messages.quoteAll(
-                                        servers.stream().map(ServerConf::name).toList())
-                                + "\n\nEach standalone server needs its own topology. Import one file at a time.");
+            Optional<ServerInput> input = readServers(streamFiles, naming, observed);
+            List<ServerConf> servers = input.map(ServerInput::servers).orElse(List.of());
+            var streams = new ImportedStreams();
+            if (observed != null) {
+                streams.addRunning(observed);
+            }
+            streams.addDefined(streamFiles.definitions(), account, servers);
+            if (input.isEmpty()) {
+                return writeOnlyStreams(streams.result(), output);
+            }
+            Optional<String> ambiguity = findAmbiguity(servers, naming.cluster());
+            if (ambiguity.isPresent()) {
+                return console.fail(ExitCode.USAGE, ambiguity.get());
             }
             if (observed != null) {
                 ReportedServers.describeDifferences(servers, observed).forEach(console::say);
             }
             ServerVersion runningVersion =
                     version != null ? version : detectVersion(observed, servers).orElse(null);
-            List<StreamConf> streams = observed == null ? List.of() : importStreams(observed);
-            return write(input, TopologyImporter.importCluster(servers, runningVersion, streams), output, secrets);
+            return write(input.get(), streams.result(), runningVersion, output, secrets);
         } catch (ConfException e) {
             return console.fail(ExitCode.INVALID, e.getMessage());
         }
+    }
+
+    /** Reads the servers from the files, or else from the snapshot. Returns empty if there are only streams. */
+    private Optional<ServerInput> readServers(
+            StreamFiles files, ReleaseNaming naming, @Nullable ClusterSnapshot observed) throws ConfException {
+        List<String> names = files.otherInputs();
+        Optional<ServerInput> input = files.definitions().isEmpty() && !names.isEmpty()
+                ? Optional.of(ConfFiles.readInput(names, naming, console))
+                : ConfFiles.findInput(names, naming, console);
+        if (input.isPresent() || observed == null) {
+            return input;
+        }
+        ReportedServers.findUnreported(observed)
+                .forEach(s -> console.say(
+                        "Skipped server " + Messages.sanitize(s) + ": it reported no settings, and is probably down."));
+        return Optional.of(ServerInput.ofReported(
+                ClusterFilter.ofCluster(naming.cluster(), ReportedServers.readForImport(observed), console)));
+    }
+
+    /** Returns the error if the servers do not form exactly one cluster, or not the one that the user names. */
+    private static Optional<String> findAmbiguity(List<ServerConf> servers, @Nullable String cluster) {
+        List<String> clusters = TopologyImporter.clusterNames(servers);
+        if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
+            return Optional.of("cannot tell which cluster to import\n\nClusters found: " + Messages.quoteAll(clusters)
+                    + ". Select one with --cluster.");
+        }
+        if (clusters.isEmpty() && servers.size() > 1 && servers.stream().noneMatch(ServerConf::isClustered)) {
+            return Optional.of("the servers are not clustered: "
+                    + Messages.quoteAll(servers.stream().map(ServerConf::name).toList())
+                    + "\n\nEach standalone server needs its own topology. Import one file at a time.");
+        }
+        return Optional.empty();
     }
 
     /** Takes the version from the snapshot, or else from a deployment file. */
@@ -125,21 +144,6 @@ public record ImportRun(Console console) {
         return Stream.concat(observed, deployed).findFirst();
     }
 
-    private static List<StreamConf> importStreams(ClusterSnapshot snapshotFile) {
-        return snapshotFile.streams().stream()
-                .filter(stream -> !stream.name().startsWith("$")) // nats-server creates these for MQTT
-                .map(ImportRun::toStreamConf)
-                .toList();
-    }
-
-    private static StreamConf toStreamConf(StreamState stream) {
-        ServerName leader = stream.now().leader();
-        return new StreamConf(
-                stream.account(),
-                StreamRequest.settings(stream.config().redacted().json()),
-                leader == null ? null : leader.text());
-    }
-
     private ClusterSnapshot observe(Connection connection, @Nullable String cluster)
             throws QueryFault, CredentialsException {
         try (var live = LiveCluster.connect(console.clock(), connection.findCredentials(console, null))) {
@@ -147,24 +151,44 @@ public record ImportRun(Console console) {
         }
     }
 
+    /** Writes the part of a topology that declares the streams. */
+    private ExitCode writeOnlyStreams(StreamDefinitions.Result streams, String output) {
+        String text = StreamDefinitions.toTopologyFragment(streams.streams());
+        writeText(text, output, "It has only streams.");
+        ResolvedTopology topology = CheckedTopology.of(Resources::topologySchema, output, text, null)
+                .topology();
+        List<String> differences = topology == null ? streams.omissions() : streams.findDifferences(topology.source());
+        console.err().print(ImportText.renderOnlyStreams(differences, console.messageScreen()));
+        return topology != null && differences.isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
+    }
+
+    private void writeText(String text, String output, String remark) {
+        if (output.equals("-")) {
+            console.print(text);
+            return;
+        }
+        try {
+            Files.writeString(Path.of(output), text, StandardOpenOption.CREATE_NEW);
+            console.say("Wrote " + output + ". " + remark);
+        } catch (IOException | InvalidPathException e) {
+            throw CommandExitException.cannotWrite(output, e);
+        }
+    }
+
     private ExitCode write(
-            ServerInput input, TopologyImporter.Imported imported, String output, @Nullable String secrets)
+            ServerInput input,
+            StreamDefinitions.Result streams,
+            @Nullable ServerVersion version,
+            String output,
+            @Nullable String secrets)
             throws ConfException {
         List<ServerConf> servers = input.servers();
         if (!input.shellVariables().isEmpty()) {
             console.say("Took these variables from this shell, so they must be the same on the servers: "
                     + Messages.quoteAll(input.shellVariables()) + ".");
         }
-        if (output.equals("-")) {
-            console.print(imported.text());
-        } else {
-            try {
-                Files.writeString(Path.of(output), imported.text(), StandardOpenOption.CREATE_NEW);
-                console.say("Wrote " + output + ". Next: stretchc validate " + output);
-            } catch (IOException | InvalidPathException e) {
-                throw CommandExitException.cannotWrite(output, e);
-            }
-        }
+        TopologyImporter.Imported imported = TopologyImporter.importCluster(servers, version, streams.streams());
+        writeText(imported.text(), output, "Next: stretchc validate " + output);
         String name = output.equals("-") ? "topology" : output;
         CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, name, imported.text(), null);
         var loaded = new TopologyLoader.Loaded(new SourceText(name, imported.text(), List.of()), checked);
@@ -175,6 +199,7 @@ public record ImportRun(Console console) {
                             List.of(loaded), DiagnosticReporter.Format.text, console.messageScreen()));
             input.unverifiedExcept(imported.secrets().keySet(), null)
                     .forEach(part -> console.say("Warning: " + part.describe()));
+            streams.omissions().forEach(omission -> console.say("Warning: " + omission));
             writeSecrets(SecretFiles.withoutCompiling(imported), secrets);
             console.say("Fix these errors in the topology before you compile it.");
             return ExitCode.DIFFERENT;
@@ -191,10 +216,20 @@ public record ImportRun(Console console) {
         Access.Operator operator = topology.backbone().access().operator();
         List<UnverifiedPart> unverified =
                 input.unverifiedExcept(secretFiles.variables(), operator == null ? null : operator.include());
+        List<String> streamDifferences = streams.findDifferences(topology.source());
         console.err()
                 .print(ImportText.render(
-                        changes, unverified, servers, imported, secretFiles, secrets, console.messageScreen()));
-        boolean isReproduced = changes.stream().allMatch(c -> c.settings().isEmpty()) && unverified.isEmpty();
+                        changes,
+                        streamDifferences,
+                        unverified,
+                        servers,
+                        imported,
+                        secretFiles,
+                        secrets,
+                        console.messageScreen()));
+        boolean isReproduced = changes.stream().allMatch(c -> c.settings().isEmpty())
+                && unverified.isEmpty()
+                && streamDifferences.isEmpty();
         return isReproduced && imported.unreported().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 

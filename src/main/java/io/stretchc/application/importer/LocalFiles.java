@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads server configurations and deployment files from this machine, and remembers which ones others refer to. */
 final class LocalFiles implements InputFiles {
-    private static final int MAX_FILE_BYTES = 16 * 1024 * 1024;
+    static final int MAX_FILE_BYTES = 16 * 1024 * 1024;
     private static final int MAX_DIRECTORY_DEPTH = 8;
     private static final Pattern CANDIDATE_NAME = Pattern.compile(".*\\.(conf|cfg|config|ya?ml|service)");
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -43,7 +43,7 @@ final class LocalFiles implements InputFiles {
     @Override
     public List<String> list(String directory) throws ConfException {
         Path path = toPath(directory);
-        return Files.isDirectory(path) ? listCandidates(path, 1) : List.of();
+        return Files.isDirectory(path) ? listFiles(path, CANDIDATE_NAME, 1) : List.of();
     }
 
     /** Returns whether another file includes this one, or refers to it. */
@@ -53,14 +53,19 @@ final class LocalFiles implements InputFiles {
 
     /** Returns the files below a directory that may be configurations or deployment files, in sorted order. */
     static List<String> findCandidates(Path directory) throws ConfException {
-        return listCandidates(directory, MAX_DIRECTORY_DEPTH);
+        return findFiles(directory, CANDIDATE_NAME);
     }
 
-    private static List<String> listCandidates(Path directory, int depth) throws ConfException {
+    /** Returns the files below a directory whose paths match a pattern, in sorted order. */
+    static List<String> findFiles(Path directory, Pattern name) throws ConfException {
+        return listFiles(directory, name, MAX_DIRECTORY_DEPTH);
+    }
+
+    private static List<String> listFiles(Path directory, Pattern name, int depth) throws ConfException {
         try (Stream<Path> files = Files.walk(directory, depth)) {
             List<String> candidates = files.filter(Files::isRegularFile)
                     .map(Path::toString)
-                    .filter(CANDIDATE_NAME.asMatchPredicate())
+                    .filter(name.asMatchPredicate())
                     .limit(InputLimit.FILES.maximum() + 1L)
                     .sorted()
                     .toList();

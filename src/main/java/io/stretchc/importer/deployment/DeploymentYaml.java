@@ -30,7 +30,7 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Reads YAML as the Go libraries of Helm, kubectl and Compose do, which accept more than a topology may contain. */
-final class DeploymentYaml {
+public final class DeploymentYaml {
     /** Precedes, in a key of its own, each key that has Compose's tag {@code !reset} or {@code !override}. */
     static final String RESET_PREFIX = "!reset ";
 
@@ -45,7 +45,7 @@ final class DeploymentYaml {
             Pattern.compile("[-+]?(\\.\\d{1,30}|\\d{1,30}(\\.\\d{0,30})?)([eE][-+]?\\d{1,2})?");
 
     /** The tools differ in their booleans, and in whether {@code <<} overrides the keys before it. */
-    enum Dialect {
+    public enum Dialect {
         /** YAML 1.1, as in Helm and kubectl. */
         KUBERNETES,
         COMPOSE
@@ -62,7 +62,7 @@ final class DeploymentYaml {
     }
 
     /** Returns the documents of a file that are not empty, with aliases and merge keys expanded. */
-    static List<JsonNode> read(String file, String text, Dialect dialect) throws ConfException {
+    public static List<JsonNode> read(String file, String text, Dialect dialect) throws ConfException {
         // SnakeYAML needs quadratic time for a long token.
         InputLimit.LINE_LENGTH.check(text.lines().mapToInt(String::length).max().orElse(0), file);
         var options = new LoaderOptions();
@@ -79,7 +79,8 @@ final class DeploymentYaml {
             }
         } catch (MarkedYAMLException e) {
             // The library's message may quote a secret.
-            String line = e.getProblemMark() == null ? "" : ":" + (e.getProblemMark().getLine() + 1);
+            String line =
+                    e.getProblemMark() == null ? "" : ":" + (e.getProblemMark().getLine() + 1);
             throw new ConfException(file + line, "this is not valid YAML" + templateHint(text));
         } catch (YAMLException e) {
             throw new ConfException(
