@@ -34,7 +34,7 @@
       <item name="Topology" href="topology.html"/>
       <item name="Deployment" href="deployment.html"/>
       <item name="Changing a cluster" href="changes.html"/>
-      <item name="Stream settings" href="stream-settings.html"/>
+      <item name="Streams and consumers" href="stream-settings.html"/>
       <item name="CI/CD pipelines" href="pipelines.html"/>
       <item name="Monitoring" href="monitoring.html"/>
       <item name="Backup and restore" href="backup.html"/>
@@ -46,6 +46,7 @@
       <item name="Command reference" href="reference/commands.html"/>
       <item name="Topology reference" href="reference/topology.html"/>
       <item name="Safety checks" href="reference/safety-checks.html"/>
+      <item name="Stream and consumer settings" href="reference/jetstream-settings.html"/>
       <item name="nats-server versions" href="reference/releases.html"/>
       <item name="Changelog" href="CHANGELOG.html"/>
     </menu>
