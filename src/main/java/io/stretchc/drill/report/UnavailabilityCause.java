@@ -1,5 +1,6 @@
 package io.stretchc.drill.report;
 
+import io.stretchc.release.ServerFact;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -49,9 +50,17 @@ public enum UnavailabilityCause {
         long runningMembers = state.members().stream()
                 .filter(member -> member.isAnyOf(running))
                 .count();
-        if (runningMembers < Quorum.of(Math.max(1, state.members().size()))) {
+        if (runningMembers < Quorum.of(Math.max(1, state.members().size())) || isLastPeerWithoutQuorum(state, snapshot)) {
             return Optional.of(stream.tenant().managed() ? NO_QUORUM : NO_QUORUM_WITHOUT_CREDENTIALS);
         }
         return state.now().leader() == null ? Optional.of(NO_LEADER) : Optional.empty();
+    }
+
+    /** Up to 2.14, a stream lists no removed servers, but its last peer still needs their votes. */
+    private static boolean isLastPeerWithoutQuorum(StreamState stream, ClusterSnapshot snapshot) {
+        return stream.now().leader() == null
+                && stream.members().size() == 1
+                && stream.config().replicas() > 1
+                && snapshot.oldestVersion().filter(ServerFact.REMOVED_SERVER_ALWAYS_DROPPED::isTrueFor).isEmpty();
     }
 }
