@@ -30,8 +30,13 @@ record PodShell(Kubectl kubectl, String pod) {
 
     private static final int NO_SPACE = 9;
 
+    /** Fails if the store cannot be read, which does not show that it is empty. */
     boolean hasData(String store) throws HostException {
-        return !run("ls -A " + ShellWord.quote(store + "/jetstream") + " 2>/dev/null || true", Kubectl.READ_TIMEOUT)
+        return !run("""
+                store=%s
+                [ -e "$store" ] || exit 0
+                cd "$store" || exit
+                [ ! -e jetstream ] || ls -A jetstream""".formatted(ShellWord.quote(store)), Kubectl.READ_TIMEOUT)
                 .isBlank();
     }
 
@@ -42,9 +47,11 @@ record PodShell(Kubectl kubectl, String pod) {
 
     /** Renames the data of a store. An earlier directory of that name stays, and the new one gets a suffix. */
     void setAside(String store, String target) throws HostException {
+        if (!hasData(store)) {
+            return;
+        }
         run("""
                 store=%s target=%s
-                [ -n "$(ls -A "$store/jetstream" 2>/dev/null)" ] || exit 0
                 while [ -e "$target/jetstream" ]; do target=$target+; done
                 mkdir -p "$target"
                 mv "$store/jetstream" "$target/jetstream"
