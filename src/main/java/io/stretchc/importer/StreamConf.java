@@ -1,5 +1,6 @@
 package io.stretchc.importer;
 
+import io.stretchc.compiler.compile.ConsumerLimits;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.compile.ConsumerDefaults;
@@ -72,6 +73,6 @@ public record StreamConf(
     }
 
     ConsumerDefaults defaultsOf(JsonNode consumer) {
-        return new ConsumerDefaults(config.path("consumer_limits"), consumer);
+        return new ConsumerDefaults(config.path(ConsumerLimits.SETTING), consumer);
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.language.jetstream.WorkQueueFilters;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.ConsumerLimits;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -26,7 +27,7 @@ final class ConsumerRules implements Rule {
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         ServerVersion version = topology.source().cluster().version();
         topology.source().streamsByPath().forEach((streamPath, stream) -> {
-            var workQueueFilters = new SubjectTrie<String>();
+            var workQueueFilters = new WorkQueueFilters();
             streamPath.child("consumers").forEachItem(stream.consumers(), (consumer, path) -> {
                 if (consumer.presence() == Presence.ABSENT) {
                     return;
@@ -133,7 +134,7 @@ final class ConsumerRules implements Rule {
     }
 
     private static void checkWorkQueueConsumer(
-            ConsumerSpec consumer, SubjectTrie<String> claimed, ApiSettingChecks checks) {
+            ConsumerSpec consumer, WorkQueueFilters filters, ApiSettingChecks checks) {
         DeclaredSettings settings = consumer.settings();
         if (!List.of("explicit", "flow_control").contains(settings.text("ack_policy"))) {
             checks.reject("ack_policy", "a work queue requires `ack_policy: explicit`", "Remove the key.");
@@ -141,17 +142,14 @@ final class ConsumerRules implements Rule {
         if (settings.isSet("deliver_policy")) {
             checks.reject("deliver_policy", "a work queue requires `deliver_policy: all`", "Remove the key.");
         }
-        List<String> filters = consumer.filters().isEmpty() ? List.of(">") : consumer.filters();
-        filters.stream()
-                .flatMap(filter -> Stream.ofNullable(claimed.findOverlap(filter)))
-                .findFirst()
+        filters.add(consumer.name(), consumer.filters())
                 .ifPresent(other -> checks.reject(
                         ConsumerSpec.DURABLE_NAME,
                         Messages.format(
                                 "a work queue delivers each message to one consumer, and `%s` gets some of the same",
                                 other),
                         "Give the consumers filters that do not overlap."));
-        filters.forEach(filter -> claimed.add(filter, consumer.name()));
+        
     }
 
     private static void checkCount(StreamSpec stream, Path path, Diagnostics diagnostics) {

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.language.jetstream.SubjectTrie;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
@@ -151,3 +152,4 @@ final class SubjectRules implements Rule {
     Separate tokens with dots, without spaces. `*` must be a complete token, and `>` the last one.%s""", subject, hint);
     }
 }
+

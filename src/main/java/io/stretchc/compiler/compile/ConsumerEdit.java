@@ -40,7 +40,7 @@ public final class ConsumerEdit {
                 .toList();
         var targets = new SettingTargets(config, consumer.settings(), declaration(consumer), ownDropped);
         var defaults = new ConsumerDefaults(
-                stream.config().settings().get("consumer_limits"),
+                stream.config().settings().get(ConsumerLimits.SETTING),
                 consumer.settings().toTree());
         for (ApiSetting setting : SettingTable.CONSUMER.settings()) {
             String name = setting.name();

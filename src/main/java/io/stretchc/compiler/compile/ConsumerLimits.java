@@ -7,13 +7,15 @@ import java.util.function.Function;
 
 /** The {@code consumer_limits} of a stream, which are both the defaults and the maximums of its consumers. */
 public final class ConsumerLimits {
-    private static final List<String> SETTINGS = List.of("inactive_threshold", "max_ack_pending");
+    public static final String SETTING = "consumer_limits";
+
+    private static final List<String> FIELDS = List.of("inactive_threshold", "max_ack_pending");
 
     private ConsumerLimits() {}
 
     /** Returns the settings of a consumer, given the value of each, that exceed the limits of its stream. */
     public static List<String> findExceeded(StreamSpec stream, Function<String, JsonNode> consumer) {
-        return SETTINGS.stream()
+        return FIELDS.stream()
                 .filter(setting -> stream.config().consumerLimit(setting) > 0
                         && consumer.apply(setting).asLong() > stream.config().consumerLimit(setting))
                 .toList();

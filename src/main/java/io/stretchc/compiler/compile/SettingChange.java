@@ -56,7 +56,7 @@ public record SettingChange(
 
     /** Returns whether this is a duration of a stream or consumer, or a list of them, in nanoseconds. */
     private boolean hasDurations() {
-        boolean isBlockField = name.startsWith("consumer_limits.");
+        boolean isBlockField = name.startsWith(ConsumerLimits.SETTING + ".");
         return SettingTable.findInAny(isBlockField ? StreamSettings.key(name) : name)
                 .filter(setting ->
                         setting.type() == ApiSetting.Type.DURATION || setting.type() == ApiSetting.Type.DURATIONS)

@@ -76,7 +76,8 @@ public record StreamSettingChange(
         JsonNode old = JsonText.parseOrMissing(before);
         JsonNode wanted = newValue();
         String kind = field().equals(StreamSettings.SOURCES) ? StreamSettings.SOURCES + ".*" : setting;
-        if (!old.isObject() || !wanted.isObject()) {
+        // Each consumer limit stands by itself, whereas another block is added or removed as a whole.
+        if (!setting.equals(ConsumerLimits.SETTING) && (!old.isObject() || !wanted.isObject())) {
             return List.of(detail(setting, kind, old, wanted));
         }
         var names = new TreeSet<String>();

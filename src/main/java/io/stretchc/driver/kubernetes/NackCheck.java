@@ -21,13 +21,17 @@ record NackCheck(Kubectl kubectl) {
     private static final List<String> RESOURCES = List.of("streams", "keyvalues", "objectstores");
     private static final String CONTROLLER = "jetstream-controller";
 
-    /** Returns whether an action sends a configuration of its stream. Moving a replica leaves that as it is. */
+    /** Returns whether an action deletes its stream or sends its configuration. Moving a replica does neither. */
     static boolean conflictsWithResource(Action action) {
         return action.stream() != null
-                && (action.is(Trait.RECREATES_STREAM)
+                && (removesStream(action)
                         || action.destinationTags().isPresent()
                         || action.configuredReplicas().isPresent()
                         || !action.settingChanges().isEmpty());
+    }
+
+    private static boolean removesStream(Action action) {
+        return action.is(Trait.RECREATES_STREAM) || action.is(Trait.DELETES_STREAM);
     }
 
     /** Returns the conflict and its remedy; empty if there is none. */
@@ -66,7 +70,7 @@ record NackCheck(Kubectl kubectl) {
         return JsonText.parseOrMissing(output).path("items").valueStream().toList();
     }
 
-    /** {@code preventUpdate} does not keep the controller from creating a stream before its restore. */
+    /** {@code preventUpdate} does not keep the controller from creating a deleted stream again. */
     private static boolean wouldUndo(JsonNode resource, Action action) {
         JsonNode spec = resource.path("spec");
         String stream = switch (resource.path("kind").asText()) {
@@ -75,7 +79,7 @@ record NackCheck(Kubectl kubectl) {
             default -> spec.path("name").asText();
         };
         return stream.equals(Objects.requireNonNull(action.stream()).name())
-                && (action.is(Trait.RECREATES_STREAM)
+                && (removesStream(action)
                         || !spec.path("preventUpdate").asBoolean());
     }
 

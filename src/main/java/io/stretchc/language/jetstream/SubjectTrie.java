@@ -1,4 +1,4 @@
-package io.stretchc.compiler.check;
+package io.stretchc.language.jetstream;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A tree of subjects by token, which finds overlapping subjects without comparing all pairs. */
-final class SubjectTrie<T> {
+public final class SubjectTrie<T> {
     private final Map<String, SubjectTrie<T>> children = new LinkedHashMap<>();
     private @Nullable T value;
 
-    void add(String subject, T value) {
+    public void add(String subject, T value) {
         SubjectTrie<T> node = this;
         for (String token : subject.split("\\.", -1)) {
             node = node.children.computeIfAbsent(token, t -> new SubjectTrie<>());
@@ -20,8 +20,7 @@ final class SubjectTrie<T> {
     }
 
     /** Returns the value of a stored subject that can match the same message as this one, or null if there is none. */
-    @Nullable
-    T findOverlap(String subject) {
+    public @Nullable T findOverlap(String subject) {
         return find(subject.split("\\.", -1), 0);
     }
 

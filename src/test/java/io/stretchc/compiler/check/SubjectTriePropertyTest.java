@@ -2,6 +2,7 @@ package io.stretchc.compiler.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.language.jetstream.SubjectTrie;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -93,3 +94,4 @@ class SubjectTriePropertyTest {
         return words.stream().map(w -> w.split("\\.")).toList();
     }
 }
+

@@ -1,5 +1,10 @@
 package io.stretchc.recovery.plan.change;
 
+import java.util.ArrayList;
+import io.stretchc.language.topology.ConsumerSpec;
+import java.util.stream.Stream;
+import io.stretchc.compiler.compile.StreamSettings;
+import io.stretchc.language.jetstream.WorkQueueFilters;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;
@@ -30,6 +35,7 @@ import java.util.stream.Collectors;
  */
 final class ConsumerPlanner {
     private final StreamAssessment stream;
+    private final StreamSpec spec;
     private final List<ConsumerDifference> differences;
 
     /**
@@ -39,12 +45,58 @@ final class ConsumerPlanner {
      */
     ConsumerPlanner(StreamAssessment stream, StreamSpec spec, List<String> droppedSettings) {
         this.stream = stream;
+        this.spec = spec;
         differences = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
                 .sorted(Comparator.comparing(ConsumerDifference::kind))
                 .toList();
     }
 
+    /** Returns what {@code validate} cannot find, because it depends on the consumers that run. */
     List<Refusal> findRefusals() {
+        return Stream.of(refuseUnknownSettings(), refuseTooManyConsumers().stream(), refuseOverlappingFilters())
+                .flatMap(refusals -> refusals)
+                .toList();
+    }
+
+    private Optional<Refusal> refuseTooManyConsumers() {
+        long limit = spec.config().settings().number("max_consumers");
+        long created = count(ConsumerDifference.Kind.CREATE);
+        long total = stream.state().consumers().size() + created - count(ConsumerDifference.Kind.DELETE);
+        if (created == 0 || limit <= 0 || total <= limit) {
+            return Optional.empty();
+        }
+        return Optional.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                Stream `%s` cannot get its new consumers: with the undeclared ones, it would have %s, but allows %s.
+
+                Raise its `max_consumers`, or declare other consumers absent.""", stream.id(), total, limit));
+    }
+
+    private long count(ConsumerDifference.Kind kind) {
+        return differences.stream().filter(difference -> difference.kind() == kind).count();
+    }
+
+    private Stream<Refusal> refuseOverlappingFilters() {
+        if (!spec.config().retention().equals("workqueue")) {
+            return Stream.empty();
+        }
+        var filters = new WorkQueueFilters();
+        stream.state().consumers().stream()
+                .filter(consumer -> spec.consumer(consumer.name()).isEmpty() && !consumer.isListedOnly())
+                .forEach(consumer -> filters.add(consumer.name(), ConsumerSpec.filtersOf(new StreamSettings(consumer.json())::get)));
+        var refusals = new ArrayList<Refusal>();
+        for (ConsumerDifference difference : differences) {
+            if (difference.kind() != ConsumerDifference.Kind.DELETE) {
+                filters.add(difference.name(), difference.declared().filters())
+                        .ifPresent(other -> refusals.add(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                                Work queue `%s` would reject consumer `%s`: the undeclared consumer `%s` gets some of the same messages.
+
+                                Change its filter, or declare the other consumer absent.""", stream.id(), difference.name(), other)));
+            }
+        }
+        return refusals.stream();
+    }
+
+    private Stream<Refusal> refuseUnknownSettings() {
         return differences.stream()
                 .filter(difference -> difference.kind() == ConsumerDifference.Kind.UNKNOWN)
                 .map(difference -> Refusal.ofLiteral(
@@ -56,8 +108,7 @@ final class ConsumerPlanner {
                         and the next plan creates it.""",
                         difference.name(),
                         stream.id().path(),
-                        ShellWord.joinQuoted(stream.name(), difference.name())))
-                .toList();
+                        ShellWord.joinQuoted(stream.name(), difference.name())));
     }
 
     /** Adds the steps, with their entries in the loss report. */
@@ -106,8 +157,7 @@ final class ConsumerPlanner {
                 .map(StreamSettingChange::setting)
                 .toList();
         String reason = Messages.format(
-                        "nats-server cannot update %s, so the consumer is deleted and created again. ", immutable)
-                + describePosition(difference) + " "
+                        "nats-server cannot update %s, so the consumer is deleted and created again.", immutable) + " " + describePosition(difference) + " "
                 + describeNewStart(difference.declared().settings());
         steps.consumers()
                 .recreate(stream.id(), stateOf(difference), difference.changes())

@@ -83,7 +83,7 @@ final class StreamEditPlanner {
 
     /** nats-server rejects limits below the values of a consumer, and a plan edits consumers after their stream. */
     private Stream<String> findExceededConsumerLimits() {
-        if (changes.stream().noneMatch(change -> change.setting().equals("consumer_limits"))) {
+        if (changes.stream().noneMatch(change -> change.setting().equals(ConsumerLimits.SETTING))) {
             return Stream.empty();
         }
         return stream.state().consumers().stream()
