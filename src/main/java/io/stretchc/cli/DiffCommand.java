@@ -156,8 +156,7 @@ final class DiffCommand extends AbstractCommand {
 
     private TopologyDiff compareWithConfigurations(Console console) throws ConfException {
         ResolvedTopology after = TopologyLoader.read(console, newFile, null);
-        return Comparisons.of(console)
-                .of(ConfFiles.read(List.of(oldFile), after.backbone(), console), after);
+        return Comparisons.of(console).of(ConfFiles.read(List.of(oldFile), after.backbone(), console), after);
     }
 
     private TopologyDiff compareWithSnapshot(Console console) {

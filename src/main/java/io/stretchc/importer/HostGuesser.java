@@ -53,9 +53,13 @@ final class HostGuesser {
                         || servers.stream().flatMap(s -> s.hostNames().stream()).anyMatch(routeHosts::contains));
         for (ServerConf server : servers) {
             String host = findStatedHost(server)
-                    .or(() -> server.hostNames().stream().filter(routeHosts::contains).findFirst())
+                    .or(() -> server.hostNames().stream()
+                            .filter(routeHosts::contains)
+                            .findFirst())
                     .or(() -> findRouteWithName(server))
-                    .or(() -> server.hostNames().stream().filter(name -> areRoutesToContainers).findFirst())
+                    .or(() -> server.hostNames().stream()
+                            .filter(name -> areRoutesToContainers)
+                            .findFirst())
                     .or(() -> findByElimination(server))
                     .orElse("");
             hostsByServer.put(server.name(), host);
@@ -161,7 +165,7 @@ final class HostGuesser {
                 .filter(host -> !host.isEmpty())
                 .distinct()
                 .toList();
-        return knownHosts.size() == 1 && !routesOf(server).isEmpty() ? knownHosts.get(0) : server.name();
+        return knownHosts.size() == 1 && !routesOf(server).isEmpty() ? knownHosts.get(0) : ownName(server);
     }
 
     /**
@@ -178,10 +182,15 @@ final class HostGuesser {
                 for (ServerConf server : group) {
                     String routeHost = ServerConf.listenHost(server.settings().block("cluster"));
                     boolean isDistinct = !isWildcard(routeHost) && !routeHost.equals(hostOf(server));
-                    recordGuess(server, isDistinct ? routeHost : server.name());
+                    recordGuess(server, isDistinct ? routeHost : ownName(server));
                 }
             }
         }
+    }
+
+    /** Returns the name of the server's container, or else that of the server. */
+    private static String ownName(ServerConf server) {
+        return server.hostNames().isEmpty() ? server.name() : server.hostNames().get(0);
     }
 
     private void recordGuess(ServerConf server, String host) {

@@ -39,7 +39,8 @@ public final class PodDigests {
                 for (DeployedServer pod : Deployments.ofHelmValues(file.path(), file.text(), context)) {
                     ConfReader reader = pod.createReader(context);
                     ConfigDigest.of(reader.read(pod.configurationOrigin(), pod.configurationText()), reader)
-                            .ifPresent(digest -> digests.put(new ServerName(pod.identity().name()), digest));
+                            .ifPresent(digest ->
+                                    digests.put(new ServerName(pod.identity().name()), digest));
                 }
             } catch (ConfException e) {
                 return Map.of(); // The values exceed a limit, so no digest is known.

@@ -130,7 +130,14 @@ public record ServerConf(
         newTraits.addAll(traits);
         return names.stream()
                 .map(n -> new ServerConf(
-                        file, n, /* hasExplicitName= */ true, settings.with("server_name", n), version, null, List.of(), newTraits))
+                        file,
+                        n,
+                        /* hasExplicitName= */ true,
+                        settings.with("server_name", n),
+                        version,
+                        null,
+                        List.of(),
+                        newTraits))
                 .toList();
     }
 

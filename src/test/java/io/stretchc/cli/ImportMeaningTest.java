@@ -115,11 +115,16 @@ class ImportMeaningTest {
     @Test
     void routeAuthorizationGetsItsKey() throws IOException {
         for (String name : List.of("n1", "n2")) {
-            write(name + ".conf", ROUTES.replace("//", "//r:hidden@").replace(" }", ", authorization { user: r, pass: hidden } }"));
+            write(
+                    name + ".conf",
+                    ROUTES.replace("//", "//r:hidden@").replace(" }", ", authorization { user: r, pass: hidden } }"));
         }
 
         assertEquivalent(importAll(path("in")));
-        assertThat(directory.resolve("t.yaml")).content().contains("routes: { authorization: {").doesNotContain("hidden");
+        assertThat(directory.resolve("t.yaml"))
+                .content()
+                .contains("routes: { authorization: {")
+                .doesNotContain("hidden");
     }
 
     @ParameterizedTest
@@ -230,7 +235,8 @@ class ImportMeaningTest {
             values.yaml  | config: { cluster: { enabled: true } }           | fullnameOverride: prod
             compose.yaml | services: { n1: { image: nats, command: -p 1 } } | services: { n1: { command: -js } }
             """)
-    void fileInADirectoryThatMayOverrideAnotherIsReported(String name, String base, String override) throws IOException {
+    void fileInADirectoryThatMayOverrideAnotherIsReported(String name, String base, String override)
+            throws IOException {
         write(name, base);
         write(name.replace(".", "-prod."), override);
 
@@ -239,8 +245,11 @@ class ImportMeaningTest {
 
     @Test
     void serviceNamesBecomeTheHosts() throws IOException {
-        String service = "{ image: nats, command: '-n %s --cluster_name C --cluster nats://0.0.0.0:6222 --routes nats://seed:6222' }";
-        String file = write("compose.yaml", "services:\n  other: %s\n  seed: %s".formatted(service.formatted("B"), service.formatted("A")));
+        String service =
+                "{ image: nats, command: '-n %s --cluster_name C --cluster nats://0.0.0.0:6222 --routes nats://seed:6222' }";
+        String file = write(
+                "compose.yaml",
+                "services:\n  other: %s\n  seed: %s".formatted(service.formatted("B"), service.formatted("A")));
 
         assertEquivalent(importAll(file));
         assertThat(directory.resolve("t.yaml")).content().contains("name: A, host: seed", "name: B, host: other");
@@ -290,13 +299,25 @@ class ImportMeaningTest {
         String service = "services: { n1: { image: nats, command: -js, %s } }";
         return Stream.of(
                 Arguments.of("n.conf", "A0: x" + multiply("A%d: [%s]", "$A%d,"), InputLimit.VALUES),
-                Arguments.of("n.conf", "A0: " + "x".repeat(9999) + multiply("A%d: [%s]", "$A%d,"), InputLimit.CHARACTERS),
+                Arguments.of(
+                        "n.conf", "A0: " + "x".repeat(9999) + multiply("A%d: [%s]", "$A%d,"), InputLimit.CHARACTERS),
                 Arguments.of("n.conf", "include ../in/n.conf", InputLimit.REFERENCE_DEPTH),
                 Arguments.of("values.yaml", "a0: &a0 x" + multiply("a%d: &a%1$d [%s]", "*a%d,"), InputLimit.VALUES),
-                Arguments.of("values.yaml", "config: { cluster: { enabled: true, replicas: 1e5 } }", InputLimit.SERVERS),
-                Arguments.of("values.yaml", "config: { patch: [" + IntStream.range(0, 40).mapToObj(i -> "{ op: copy, from: '', path: /a" + i + " },").collect(Collectors.joining()) + "] }", InputLimit.CHARACTERS),
+                Arguments.of(
+                        "values.yaml", "config: { cluster: { enabled: true, replicas: 1e5 } }", InputLimit.SERVERS),
+                Arguments.of(
+                        "values.yaml",
+                        "config: { patch: ["
+                                + IntStream.range(0, 40)
+                                        .mapToObj(i -> "{ op: copy, from: '', path: /a" + i + " },")
+                                        .collect(Collectors.joining())
+                                + "] }",
+                        InputLimit.CHARACTERS),
                 Arguments.of("pods.yaml", pod.formatted("4294967297"), InputLimit.SERVERS),
-                Arguments.of("pods.yaml", pod.formatted(1) + multiply("          - { name: A%d, value: %s }", "$(A%d)"), InputLimit.CHARACTERS),
+                Arguments.of(
+                        "pods.yaml",
+                        pod.formatted(1) + multiply("          - { name: A%d, value: %s }", "$(A%d)"),
+                        InputLimit.CHARACTERS),
                 Arguments.of("compose.yaml", service.formatted("scale: 99999999999999999999"), InputLimit.SERVERS),
                 Arguments.of("compose.yaml", service.formatted("extends: n1"), InputLimit.REFERENCE_DEPTH));
     }

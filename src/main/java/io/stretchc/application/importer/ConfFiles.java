@@ -1,37 +1,31 @@
 package io.stretchc.application.importer;
 
+import io.stretchc.application.importer.ServerCandidates.Evidence;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.conf.ConflictingSettings;
 import io.stretchc.compiler.conf.InputLimit;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.importer.ServerConf;
-import io.stretchc.importer.TopologyImporter;
 import io.stretchc.importer.deployment.DeployedServer;
 import io.stretchc.importer.deployment.Deployments;
 import io.stretchc.importer.deployment.Deployments.Origin;
 import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ReleaseNaming;
-import io.stretchc.importer.deployment.ShellVariables;
 import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,27 +45,18 @@ public final class ConfFiles {
     private final ReadContext context;
     private final Deployments deployments;
     private final Set<Path> visited = new HashSet<>();
-    private final List<Candidate> candidates = new ArrayList<>();
+    private final ServerCandidates candidates;
 
     /** The files in directories that could not be parsed. */
     private final Map<String, ConfException> unparsable = new LinkedHashMap<>();
 
     private long valueCount;
 
-    /** What shows that a server runs with a configuration, which may also be a fragment or that of another program. */
-    private enum Evidence {
-        DEPLOYED,
-        NAMED_BY_USER,
-        TYPICAL_SETTINGS,
-        NONE
-    }
-
-    private record Candidate(ParsedServer server, Evidence evidence) {}
-
     private ConfFiles(Console console, ReleaseNaming naming) {
         this.console = console;
         this.context = new ReadContext(files, console.environment()::get);
         this.deployments = new Deployments(context, naming);
+        this.candidates = new ServerCandidates(files, context, console);
     }
 
     /** Reads the servers to compare with a cluster, and prints a warning for each part that cannot be compared. */
@@ -90,9 +75,7 @@ public final class ConfFiles {
 
     /** Reads the servers of the named cluster, or all. Other files in a directory are skipped with a message. */
     static ServerInput readInput(List<String> names, ReleaseNaming naming, Console console) throws ConfException {
-        return findInput(names, naming, console)
-                .orElseThrow(() -> new ConfException(
-                        names.get(0), "no nats-server configuration found\n\nPass the configuration file itself."));
+        return findInput(names, naming, console).orElseThrow(() -> noConfiguration(names));
     }
 
     /** Like {@link #readInput}, for files that need not have a server. */
@@ -100,7 +83,15 @@ public final class ConfFiles {
             throws ConfException {
         var reader = new ConfFiles(console, naming);
         List<ParsedServer> parsed = reader.readServers(names);
-        return parsed.isEmpty() ? Optional.empty() : Optional.of(reader.select(parsed, naming.cluster()));
+        if (parsed.isEmpty() && !reader.context.unverified().isEmpty()) {
+            throw noConfiguration(names); // The files seem to have servers, which must not be left out silently.
+        }
+        return parsed.isEmpty() ? Optional.empty() : Optional.of(reader.candidates.select(parsed, naming.cluster()));
+    }
+
+    private static ConfException noConfiguration(List<String> names) {
+        return new ConfException(
+                names.get(0), "no nats-server configuration found\n\nPass the configuration file itself.");
     }
 
     private List<ParsedServer> readServers(List<String> names) throws ConfException {
@@ -120,7 +111,7 @@ public final class ConfFiles {
         readDeployedServers();
         reportUnparsableFiles();
         context.notes().forEach(console::say);
-        List<ParsedServer> servers = dropFragments();
+        List<ParsedServer> servers = candidates.dropFragments();
         if (servers.isEmpty()) {
             context.unverified().forEach(part -> console.say("Warning: " + part.describe()));
         }
@@ -228,20 +219,20 @@ public final class ConfFiles {
         // What a missing include would add is unknown.
         boolean looksLikeServer = ServerConf.isServerConfiguration(conf) || conf.containsKey("include");
         Evidence ofContent = looksLikeServer ? Evidence.TYPICAL_SETTINGS : Evidence.NONE;
-        candidates.add(new Candidate(
+        candidates.add(
                 ParsedServer.of(server, reader, ConflictingSettings.find(conf)),
-                origin == Origin.NAMED_BY_USER ? Evidence.NAMED_BY_USER : ofContent));
+                origin == Origin.NAMED_BY_USER ? Evidence.NAMED_BY_USER : ofContent);
     }
 
     private void readDeployedServers() throws ConfException {
         for (DeployedServer server : deployments.findServers()) {
-            candidates.add(new Candidate(parse(server), Evidence.DEPLOYED));
+            candidates.add(parse(server), Evidence.DEPLOYED);
         }
         for (DeployedServer server : deployments.findConfigurationsWithoutPods()) {
             try {
                 ParsedServer parsed = parse(server);
                 boolean hasOnlyDefaults = parsed.conf().settings().keySet().equals(Set.of("listen"));
-                candidates.add(new Candidate(parsed, hasOnlyDefaults ? Evidence.NONE : Evidence.TYPICAL_SETTINGS));
+                candidates.add(parsed, hasOnlyDefaults ? Evidence.NONE : Evidence.TYPICAL_SETTINGS);
             } catch (ConfException e) {
                 skipUnparsable(server.configurationOrigin(), server.configurationText(), e);
             }
@@ -260,75 +251,5 @@ public final class ConfFiles {
     private void countValues(ConfReader reader, String file) throws ConfException {
         valueCount += reader.valueCount();
         InputLimit.VALUES_OF_ALL_SERVERS.check(valueCount, file);
-    }
-
-    /** Returns the configurations that servers run with, without included files and unused fragments. */
-    private List<ParsedServer> dropFragments() {
-        candidates.removeIf(this::isIncludedFragment);
-        var servers = new ArrayList<ParsedServer>();
-        for (Candidate candidate : candidates) {
-            // The only file counts even without an address, since nats-server has defaults.
-            if (candidates.size() == 1 || candidate.evidence() != Evidence.NONE) {
-                servers.add(candidate.server());
-            } else {
-                console.say("Skipped " + candidate.server().conf().file()
-                        + ": it is not a server configuration, and none includes it.");
-            }
-        }
-        return servers;
-    }
-
-    /** A file that the user names, and that names its server, is a server even if another file includes it. */
-    private boolean isIncludedFragment(Candidate candidate) {
-        ServerConf conf = candidate.server().conf();
-        boolean isServer = candidate.evidence() == Evidence.DEPLOYED
-                || (candidate.evidence() == Evidence.NAMED_BY_USER && conf.hasExplicitName());
-        return !isServer && files.isReferenced(conf.file());
-    }
-
-    private ServerInput select(List<ParsedServer> parsed, @Nullable String cluster) throws ConfException {
-        List<ServerConf> all = parsed.stream().map(ParsedServer::conf).toList();
-        // One configuration may stand for several servers, as in a StatefulSet.
-        List<ServerConf> chosen =
-                ClusterFilter.ofCluster(cluster, all.size() == 1 ? all.get(0).expandToServers() : all, console);
-        if (TopologyImporter.clusterNames(chosen).size() < 2) {
-            ClusterFilter.rejectDuplicateNames(chosen);
-        }
-        reportShellVariables();
-        if (cluster == null && chosen.size() < all.size()) {
-            reportStandaloneServers(all);
-        }
-        Set<String> chosenFiles = chosen.stream().map(ServerConf::file).collect(Collectors.toSet());
-        var unverified = new LinkedHashSet<>(context.unverified());
-        var unset = new TreeMap<String, Location>();
-        for (ParsedServer server : parsed) {
-            // The part that is unknown may be the name of the cluster.
-            if (chosenFiles.contains(server.conf().file()) || server.conf().cluster() == null) {
-                unverified.addAll(server.unverified());
-                server.unsetVariables().forEach(unset::putIfAbsent);
-            }
-        }
-        return new ServerInput(chosen, List.copyOf(unverified), unset, context.usedShellVariables());
-    }
-
-    /** Without a choice by the user, nothing shows that the other servers are unwanted. */
-    private void reportStandaloneServers(List<ServerConf> all) {
-        all.stream()
-                .filter(server -> !server.isClustered())
-                .forEach(server -> context.addUnverified(
-                        server.file(),
-                        Messages.format("server `%s` belongs to no cluster, and was left out", server.name()),
-                        "Import it separately, and select the cluster with `--cluster`."));
-    }
-
-    private void reportShellVariables() {
-        for (String name : context.usedShellVariables()) {
-            if (ShellVariables.isSetByShell(name)) {
-                context.addUnverified(
-                        "$" + name,
-                        "the value was taken from this shell, and is probably another on the servers",
-                        "Write the value into a copy of the file, and run this command again.");
-            }
-        }
     }
 }

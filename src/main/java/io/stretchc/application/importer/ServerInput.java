@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param unsetVariables the environment variables without a value, each with its first use
  * @param shellVariables the variables whose values were taken from the environment of this process
  */
-record ServerInput(List<ServerConf> servers, List<UnverifiedPart> unverified, Map<String, Location> unsetVariables, Set<String> shellVariables) {
+record ServerInput(
+        List<ServerConf> servers,
+        List<UnverifiedPart> unverified,
+        Map<String, Location> unsetVariables,
+        Set<String> shellVariables) {
     static ServerInput ofReported(List<ServerConf> servers) {
         return new ServerInput(servers, List.of(), Map.of(), Set.of());
     }
@@ -33,7 +37,8 @@ record ServerInput(List<ServerConf> servers, List<UnverifiedPart> unverified, Ma
             if (!keptVariables.contains(name) && !isInKeptFile) {
                 parts.add(new UnverifiedPart(
                         location.toString(),
-                        Messages.format("the value of `%s` is unknown, and the topology cannot refer to it", "$" + name),
+                        Messages.format(
+                                "the value of `%s` is unknown, and the topology cannot refer to it", "$" + name),
                         "Set the variable as it is on the servers, and import again."));
             }
         });

@@ -113,8 +113,7 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
     private PreviousConfiguration readConfigurationFiles(
             String name, ClusterSnapshot snapshot, ResolvedTopology target) {
         try {
-            List<ServerConf> files =
-                    ConfFiles.read(List.of(name), target.backbone(), console);
+            List<ServerConf> files = ConfFiles.read(List.of(name), target.backbone(), console);
             ReportedServers.describeDifferences(files, snapshot).forEach(console::say);
             return new PreviousConfiguration.ConfigurationFiles(name, files);
         } catch (ConfException e) {

@@ -57,17 +57,16 @@ public final class ImportComparison {
         ClusterModel cluster = topology.backbone();
         String accounts = compiler.accounts(cluster).text();
         Map<ServerName, String> texts = compiler.texts(cluster, server -> true);
-        ConfComparison.RouteMatch routes = areConnected(imported, cluster)
-                ? ConfComparison.RouteMatch.SUBSET
-                : ConfComparison.RouteMatch.COMPLETE;
+        ConfComparison.RouteMatch routes =
+                areConnected(imported, cluster) ? ConfComparison.RouteMatch.SUBSET : ConfComparison.RouteMatch.COMPLETE;
         var changes = new ArrayList<ServerChange>();
         for (ServerConf server : imported) {
             ServerModel model = cluster.server(new ServerName(server.name())).orElseThrow();
             var reader = new ConfReader(path -> findFile(path, accounts), environmentOf(server));
             ConfBlock compiled = ConfNormalizer.normalize(
                     reader.read(model.configPath(), Objects.requireNonNull(texts.get(model.name()))));
-            List<ClassifiedChange> settings = ClassifiedChange.classifyAll(
-                    compare(server, model, compiled, routes), reloads, cluster.version());
+            List<ClassifiedChange> settings =
+                    ClassifiedChange.classifyAll(compare(server, model, compiled, routes), reloads, cluster.version());
             changes.add(ServerChange.ofSettings(model.name(), cluster.name(), settings, List.of()));
         }
         return changes;
@@ -112,7 +111,10 @@ public final class ImportComparison {
         var neighbours = new HashMap<String, Set<String>>();
         var addresses = new ArrayList<String>();
         for (ServerConf server : servers) {
-            String address = cluster.server(new ServerName(server.name())).orElseThrow().routeAddress().toString();
+            String address = cluster.server(new ServerName(server.name()))
+                    .orElseThrow()
+                    .routeAddress()
+                    .toString();
             addresses.add(address);
             for (String route : server.routes()) {
                 neighbours.computeIfAbsent(address, absent -> new HashSet<>()).add(route);
@@ -122,7 +124,9 @@ public final class ImportComparison {
         var reached = new HashSet<>(Set.of(addresses.get(0)));
         var pending = new ArrayDeque<>(reached);
         while (!pending.isEmpty()) {
-            neighbours.getOrDefault(pending.pop(), Set.of()).stream().filter(reached::add).forEach(pending::add);
+            neighbours.getOrDefault(pending.pop(), Set.of()).stream()
+                    .filter(reached::add)
+                    .forEach(pending::add);
         }
         return reached.containsAll(addresses);
     }
@@ -139,7 +143,8 @@ public final class ImportComparison {
             Location location = parent.location(name);
             boolean isScalar = parent.get(name) instanceof String || parent.get(name) instanceof Number;
             if (isScalar && location != null && location.fromEnvironment()) {
-                values.put(location.variable(), value instanceof String text ? ConfText.quoted(text) : value.toString());
+                values.put(
+                        location.variable(), value instanceof String text ? ConfText.quoted(text) : value.toString());
             }
         });
         return values::get;

@@ -44,7 +44,8 @@ public final class ConfNormalizer {
     /** Lists that may be written as a single string. */
     private static final Set<String> LIST_SETTINGS = Set.of("server_tags", "urls", "routes");
 
-    private static final Set<String> ORDERED_LISTS = Set.of("cipher_suites", "curve_preferences", "certs", "certificates");
+    private static final Set<String> ORDERED_LISTS =
+            Set.of("cipher_suites", "curve_preferences", "certs", "certificates");
 
     private static final Set<String> LISTENER_BLOCKS =
             Set.of("top", "cluster", "leafnodes", "gateway", "websocket", "mqtt");

@@ -19,7 +19,8 @@ public final class ConflictingSettings {
             List.of(List.of("listen", "port"), List.of("http", "http_port"), List.of("https", "https_port"));
 
     /** Two names, as written, for one setting. */
-    public record Conflict(String first, String second, @Nullable Location location) {}
+    public record Conflict(
+            String first, String second, @Nullable Location location) {}
 
     private ConflictingSettings() {}
 

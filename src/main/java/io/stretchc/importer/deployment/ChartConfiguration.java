@@ -126,7 +126,8 @@ record ChartConfiguration(JsonNode values, String statefulSet, String podDomain,
         ArrayNode routes = block.putArray("routes");
         for (int i = 0; i < replicas; i++) {
             String host = statefulSet + "-" + i + "." + podDomain;
-            String url = scheme + credentials + host + ":" + section.path("port").asInt();
+            String url =
+                    scheme + credentials + host + ":" + section.path("port").asInt();
             routes.add(overrides.context().countExpansion(url, overrides.file()));
         }
         if (hasCredentials) {

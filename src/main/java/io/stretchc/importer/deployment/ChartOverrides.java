@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /** Applies the {@code merge} and {@code patch} values that the Helm chart offers for each thing that it renders. */
 record ChartOverrides(String file, ReadContext context) {
     /** The parts of manifests that can affect a server. {@link HelmChart} renders no others, so patches to them fail. */
-    private static final Pattern RELEVANT_MANIFEST_PATH = Pattern.compile(
-            "(/spec/template)?(/spec/containers/0)?/(env|envFrom|args|command|volumeMounts|image)(/.*)?"
+    private static final Pattern RELEVANT_MANIFEST_PATH =
+            Pattern.compile("(/spec/template)?(/spec/containers/0)?/(env|envFrom|args|command|volumeMounts|image)(/.*)?"
                     + "|(/spec/template)?/spec/volumes(/.*)?|/spec/replicas|/data(/.*)?");
 
     /** Returns a block of the configuration with its overrides. */

@@ -54,7 +54,8 @@ final class ChartValues {
         }
         BigDecimal number = value.decimalValue().stripTrailingZeros();
         int exponent = number.precision() - number.scale() - 1;
-        return String.format(Locale.ROOT, "%se+%02d", number.movePointLeft(exponent).toPlainString(), exponent);
+        return String.format(
+                Locale.ROOT, "%se+%02d", number.movePointLeft(exponent).toPlainString(), exponent);
     }
 
     /** Returns a value as a template prints it, or the default if it is not {@linkplain #isTrue true}. */

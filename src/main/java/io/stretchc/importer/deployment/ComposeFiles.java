@@ -32,7 +32,8 @@ final class ComposeFiles {
     boolean tryAdd(String file, JsonNode document, Deployments.Origin origin) {
         boolean isCompose = document.path("services").isObject()
                 || (document.path("include").isArray() && file.contains("compose"));
-        if (isCompose && candidates.stream().noneMatch(candidate -> candidate.file().equals(file))) {
+        if (isCompose
+                && candidates.stream().noneMatch(candidate -> candidate.file().equals(file))) {
             candidates.add(new Candidate(file, document.path("services"), origin));
         }
         return isCompose;
@@ -127,7 +128,12 @@ final class ComposeFiles {
         return override.services()
                 .propertyStream()
                 .anyMatch(service -> isIncomplete(service.getValue())
-                        && base.services().path(service.getKey()).path("image").asText().toLowerCase(Locale.ROOT).contains("nats"));
+                        && base.services()
+                                .path(service.getKey())
+                                .path("image")
+                                .asText()
+                                .toLowerCase(Locale.ROOT)
+                                .contains("nats"));
     }
 
     /** Files for different hosts may have the same services, but then each is complete and none has a default name. */

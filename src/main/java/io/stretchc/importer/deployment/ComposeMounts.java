@@ -54,7 +54,8 @@ record ComposeMounts(ComposeProject project, JsonNode service, ReadContext conte
         for (String variable : UnknownText.variablesIn(text)) {
             context.addUnverified(
                     project.file(),
-                    Messages.format("Compose substitutes `%s` in the content of `%s`, but it is not set", "$" + variable, name),
+                    Messages.format(
+                            "Compose substitutes `%s` in the content of `%s`, but it is not set", "$" + variable, name),
                     "Set the variable, in this shell or in `.env`. To leave it to nats-server, write `$$`.");
         }
         return new Content(project.file() + "/" + name, UnknownText.display(text));

@@ -112,7 +112,8 @@ final class ComposeProject {
         if (!(loadFile(path, directory).path("services").get(name) instanceof ObjectNode service)) {
             context.addUnverified(
                     file,
-                    Messages.format("`extends` names the service `%s`, which is not in `%s`", name, UnknownText.display(path)),
+                    Messages.format(
+                            "`extends` names the service `%s`, which is not in `%s`", name, UnknownText.display(path)),
                     "Correct the name or add the file, and import again.");
             return JSON.objectNode();
         }

@@ -21,7 +21,11 @@ record ComposeServers(ComposeProject project, ReadContext context) {
         }
 
         List<String> profiles() {
-            return definition.path("profiles").valueStream().map(JsonNode::asText).toList();
+            return definition
+                    .path("profiles")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList();
         }
     }
 
@@ -56,7 +60,8 @@ record ComposeServers(ComposeProject project, ReadContext context) {
     /** Without {@code COMPOSE_PROFILES}, the files do not tell which profiles are in use, unless there is no choice. */
     private List<Service> selectByProfile(List<Service> services) {
         String variable = project.variable(PROFILES_VARIABLE);
-        if (variable == null && services.stream().map(Service::profiles).distinct().count() == 1) {
+        if (variable == null
+                && services.stream().map(Service::profiles).distinct().count() == 1) {
             return services;
         }
         List<String> active = List.of(Objects.toString(variable, "").split(" *, *", -1));
@@ -81,12 +86,13 @@ record ComposeServers(ComposeProject project, ReadContext context) {
 
     private long countReplicas(Service service) {
         JsonNode deploy = service.definition().path("deploy");
-        String count =
-                deploy.path("replicas").asText(service.definition().path("scale").asText("1"));
+        String count = deploy.path("replicas")
+                .asText(service.definition().path("scale").asText("1"));
         if (!count.matches("\\d+") || deploy.path("mode").asText().equals("global")) {
             context.addUnverified(
                     project.file(),
-                    Messages.format("the number of replicas of service `%s` is unknown, so one was imported", service.name()),
+                    Messages.format(
+                            "the number of replicas of service `%s` is unknown, so one was imported", service.name()),
                     "Add the other servers to the topology.");
             return 1;
         }

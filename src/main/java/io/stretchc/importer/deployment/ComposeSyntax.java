@@ -24,8 +24,16 @@ import java.util.Set;
  */
 record ComposeSyntax(Interpolation interpolation, String directory) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final Set<String> OTHER_SERVICE_KEYS =
-            Set.of("image", "build", "container_name", "network_mode", "hostname", "working_dir", "profiles", "scale", "deploy");
+    private static final Set<String> OTHER_SERVICE_KEYS = Set.of(
+            "image",
+            "build",
+            "container_name",
+            "network_mode",
+            "hostname",
+            "working_dir",
+            "profiles",
+            "scale",
+            "deploy");
 
     ObjectNode normalizeFile(JsonNode document) throws ConfException {
         ObjectNode result = JSON.objectNode();
@@ -131,8 +139,11 @@ record ComposeSyntax(Interpolation interpolation, String directory) {
     }
 
     private JsonNode normalizeExtends(JsonNode base) {
-        ObjectNode result = JSON.objectNode().put("service", base.path("service").asText(base.asText()));
-        return base.hasNonNull("file") ? result.put("file", resolve(base.get("file").asText())) : result;
+        ObjectNode result =
+                JSON.objectNode().put("service", base.path("service").asText(base.asText()));
+        return base.hasNonNull("file")
+                ? result.put("file", resolve(base.get("file").asText()))
+                : result;
     }
 
     private JsonNode normalizeVolumes(JsonNode volumes) {

@@ -26,7 +26,12 @@ public final class DeployedServer {
      * @param version the nats-server version; null if the image does not reveal it
      * @param hostNames the names by which the other containers can reach it
      */
-    public record Identity(String file, String name, Platform platform, @Nullable ServerVersion version, List<String> hostNames) {}
+    public record Identity(
+            String file,
+            String name,
+            Platform platform,
+            @Nullable ServerVersion version,
+            List<String> hostNames) {}
 
     private final Identity identity;
     private final ServerCommandLine commandLine;

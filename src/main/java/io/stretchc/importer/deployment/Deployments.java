@@ -63,7 +63,8 @@ public final class Deployments {
 
     /** A parent chart may have a key {@code services} too. */
     private boolean addOther(String file, JsonNode document, Origin origin) throws ConfException {
-        boolean hasChartValues = document.path("config").isObject() || document.path("nats").isObject();
+        boolean hasChartValues =
+                document.path("config").isObject() || document.path("nats").isObject();
         return (!hasChartValues && compose.tryAdd(file, document, origin)) || helm.add(file, document, origin);
     }
 

@@ -50,7 +50,8 @@ final class EnvFile {
 
     /** Reads a file in Compose's format {@code raw}, which takes each value as it is. */
     static Map<String, String> readRaw(String text) {
-        return readAssignments(text.lines().filter(line -> !line.startsWith("#")).toList());
+        return readAssignments(
+                text.lines().filter(line -> !line.startsWith("#")).toList());
     }
 
     /** Reads an {@code EnvironmentFile} of systemd, which expands no variables and has no comments after values. */

@@ -106,7 +106,11 @@ final class HelmChart {
         ObjectNode container = JSON.objectNode().put("name", "nats").put("image", image(section.path("image")));
         container.putArray("args").add("--config").add("/etc/nats-config/nats.conf");
         ArrayNode variables = container.putArray("env");
-        variables.addObject().put("name", "POD_NAME").withObject("/valueFrom/fieldRef").put("fieldPath", "metadata.name");
+        variables
+                .addObject()
+                .put("name", "POD_NAME")
+                .withObject("/valueFrom/fieldRef")
+                .put("fieldPath", "metadata.name");
         JsonNode prefix = values.at("/config/serverNamePrefix");
         if (!prefix.isTextual()) {
             context.addUnverified(
@@ -132,7 +136,9 @@ final class HelmChart {
 
     /** The default tag depends on the version of the chart, which the values do not state. */
     private static String image(JsonNode image) {
-        String tag = ChartValues.isTrue(image.path("digest")) ? "alpine" : ChartValues.printOr(image.path("tag"), "alpine");
-        return ChartValues.printOr(image.path("fullImageName"), ChartValues.print(image.path("repository")) + ":" + tag);
+        String tag =
+                ChartValues.isTrue(image.path("digest")) ? "alpine" : ChartValues.printOr(image.path("tag"), "alpine");
+        return ChartValues.printOr(
+                image.path("fullImageName"), ChartValues.print(image.path("repository")) + ":" + tag);
     }
 }

@@ -39,7 +39,8 @@ final class KubernetesData {
     /** Keeps a manifest if it is a ConfigMap or a Secret, and returns whether it is. */
     boolean tryAdd(String file, JsonNode manifest) {
         String kind = manifest.path("kind").asText();
-        if ((!kind.equals(CONFIG_MAP) && !kind.equals(SECRET)) || !manifest.path("metadata").isObject()) {
+        if ((!kind.equals(CONFIG_MAP) && !kind.equals(SECRET))
+                || !manifest.path("metadata").isObject()) {
             return false;
         }
         var entries = new TreeMap<String, String>();

@@ -31,7 +31,8 @@ final class KubernetesManifests {
     /** Keeps a manifest if a server may depend on it, and returns whether it did. */
     boolean tryAdd(String file, JsonNode manifest) {
         var workload = new PodWorkload(file, manifest);
-        if (FilePaths.nameOf(file).matches("kustomization\\.ya?ml") || workload.kind().equals("Kustomization")) {
+        if (FilePaths.nameOf(file).matches("kustomization\\.ya?ml")
+                || workload.kind().equals("Kustomization")) {
             if (manifest.propertyStream().anyMatch(entry -> !HARMLESS_KUSTOMIZE_KEYS.contains(entry.getKey()))) {
                 kustomizations.add(file);
             }
@@ -49,7 +50,9 @@ final class KubernetesManifests {
     /** Returns the workloads that run nats-server, except those that another of them creates. */
     List<PodWorkload> workloads() {
         boolean hasOwner = workloads.stream().anyMatch(workload -> !isOwned(workload));
-        return workloads.stream().filter(workload -> !hasOwner || !isOwned(workload)).toList();
+        return workloads.stream()
+                .filter(workload -> !hasOwner || !isOwned(workload))
+                .toList();
     }
 
     private static boolean isOwned(PodWorkload workload) {
@@ -145,7 +148,8 @@ final class KubernetesManifests {
                     var environment = new ServerEnvironment();
                     environment.addUnknownSource();
                     servers.add(new DeployedServer(
-                            new DeployedServer.Identity(configMap.file(), key, DeployedServer.Platform.KUBERNETES, null, List.of()),
+                            new DeployedServer.Identity(
+                                    configMap.file(), key, DeployedServer.Platform.KUBERNETES, null, List.of()),
                             ServerCommandLine.EMPTY,
                             environment,
                             path -> configMap.content(FilePaths.nameOf(path)),

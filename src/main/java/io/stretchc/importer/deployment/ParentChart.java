@@ -19,7 +19,8 @@ record ParentChart(List<String> names, String valuesFile, ReadContext context) {
     static ParentChart beside(String file, ReadContext context) throws ConfException {
         String directory = FilePaths.directoryOf(file);
         var names = new ArrayList<String>();
-        for (JsonNode dependency : readFirstDocument(directory + "Chart.yaml", context).path("dependencies")) {
+        for (JsonNode dependency :
+                readFirstDocument(directory + "Chart.yaml", context).path("dependencies")) {
             if (dependency.path("name").asText().equals(HelmRelease.CHART_NAME)) {
                 names.add(dependency.path("alias").asText(HelmRelease.CHART_NAME));
             }
@@ -36,7 +37,10 @@ record ParentChart(List<String> names, String valuesFile, ReadContext context) {
 
     /** Returns the name of the chart whose values are at a JSON pointer. */
     String chartNameAt(String path) {
-        return names.stream().filter(name -> path.equals("/" + name)).findFirst().orElse(HelmRelease.CHART_NAME);
+        return names.stream()
+                .filter(name -> path.equals("/" + name))
+                .findFirst()
+                .orElse(HelmRelease.CHART_NAME);
     }
 
     private static JsonNode readFirstDocument(String file, ReadContext context) throws ConfException {

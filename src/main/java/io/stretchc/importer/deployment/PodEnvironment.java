@@ -65,7 +65,8 @@ final class PodEnvironment {
     private void setHostname() {
         JsonNode spec = pod.workload().pod().path("spec");
         String name = spec.path("hostname").asText("");
-        if (spec.path("hostNetwork").asBoolean() || spec.path("setHostnameAsFQDN").asBoolean()) {
+        if (spec.path("hostNetwork").asBoolean()
+                || spec.path("setHostnameAsFQDN").asBoolean()) {
             variables.setUnknown(ServerEnvironment.HOSTNAME);
         } else if (name.isEmpty() || isInStatefulSet()) {
             variables.set(ServerEnvironment.HOSTNAME, podNameOr(UnknownText.of(ServerEnvironment.HOSTNAME)));
@@ -106,7 +107,11 @@ final class PodEnvironment {
 
     private void addKey(String name, String kind, JsonNode reference) {
         KubernetesData.Source source = find(kind, reference);
-        setFromData(name, source == null ? null : source.entries().get(reference.path("key").asText()));
+        setFromData(
+                name,
+                source == null
+                        ? null
+                        : source.entries().get(reference.path("key").asText()));
     }
 
     private void setFromData(String name, @Nullable String value) {
@@ -135,7 +140,9 @@ final class PodEnvironment {
         }
         Matcher field = METADATA_FIELD.matcher(path);
         JsonNode metadata = pod.workload().pod().path("metadata");
-        return field.matches() ? metadata.path(field.group(1)).path(field.group(2)).asText(null) : null;
+        return field.matches()
+                ? metadata.path(field.group(1)).path(field.group(2)).asText(null)
+                : null;
     }
 
     private String podNameOr(String unknown) {

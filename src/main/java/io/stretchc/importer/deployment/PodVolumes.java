@@ -21,8 +21,8 @@ record PodVolumes(PodWorkload workload, JsonNode container, KubernetesData data)
         if (mount.isMissingNode()) {
             return null;
         }
-        String inVolume = FilePaths.normalize(
-                        mount.path("subPath").asText("") + "/" + path.substring(mountPath(mount).length()))
+        String inVolume = FilePaths.normalize(mount.path("subPath").asText("") + "/"
+                        + path.substring(mountPath(mount).length()))
                 .replaceFirst("^/", "");
         Content content = null;
         for (Projection projection : projectionsOf(mount)) {
@@ -83,7 +83,8 @@ record PodVolumes(PodWorkload workload, JsonNode container, KubernetesData data)
 
     private void addProjection(String kind, JsonNode reference, List<Projection> projections) {
         if (reference.isObject()) {
-            String name = reference.path("secretName").asText(reference.path("name").asText());
+            String name =
+                    reference.path("secretName").asText(reference.path("name").asText());
             projections.add(new Projection(kind, name, data.find(kind, name, workload), reference.path("items")));
         }
     }

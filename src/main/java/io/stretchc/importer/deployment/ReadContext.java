@@ -65,7 +65,8 @@ public final class ReadContext {
     public void addSkipped(ConfException error) {
         addUnverified(
                 error.location(),
-                "the file was skipped: " + Messages.toOneLine(error.description()).replaceFirst("\\.$", ""),
+                "the file was skipped: "
+                        + Messages.toOneLine(error.description()).replaceFirst("\\.$", ""),
                 "If no server depends on it, pass the other files by name.");
     }
 

@@ -206,7 +206,8 @@ record ServerCommandLine(Map<String, String> options, List<String> refusedArgume
     private static @Nullable Object removeSetting(ConfBlock block, String kind, String name) {
         Object removed = null;
         for (String written : List.copyOf(block.keySet())) {
-            if (KnownSettings.canonicalName(kind, written.toLowerCase(Locale.ROOT)).equals(name)) {
+            if (KnownSettings.canonicalName(kind, written.toLowerCase(Locale.ROOT))
+                    .equals(name)) {
                 removed = block.remove(written);
             }
         }

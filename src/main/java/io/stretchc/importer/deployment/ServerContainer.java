@@ -44,7 +44,8 @@ record ServerContainer(
     /** Returns whether the image or the command shows that the container runs nats-server. */
     boolean isServer() {
         return SERVER_IMAGE.matcher(image).matches()
-                || (StartCommand.mentionsServer(words()) && !OTHER_PROGRAM.matcher(image).find());
+                || (StartCommand.mentionsServer(words())
+                        && !OTHER_PROGRAM.matcher(image).find());
     }
 
     /** Returns whether a container with another image seems to run nats-server, by its name and its arguments. */
@@ -57,7 +58,9 @@ record ServerContainer(
         return arguments.isTypicalOfServer()
                 || SERVER_NAME.matcher(name).matches()
                 || UnknownText.variablesIn(image).stream().anyMatch(IMAGE_VARIABLE.asMatchPredicate())
-                || (hasNatsInName && arguments.configFile() != null && arguments.refusedArguments().isEmpty());
+                || (hasNatsInName
+                        && arguments.configFile() != null
+                        && arguments.refusedArguments().isEmpty());
     }
 
     /** Returns the version with which the tag of the image starts, or null. For {@code 2.10}, it is the newest patch. */
@@ -124,7 +127,8 @@ record ServerContainer(
                     .addUnverified(
                             start.file(),
                             "the image of " + start.subject() + " depends on "
-                                    + Messages.quoteAllWithSuffix(UnknownText.variablesIn(image), ", which is", ", which are")
+                                    + Messages.quoteAllWithSuffix(
+                                            UnknownText.variablesIn(image), ", which is", ", which are")
                                     + " not set",
                             "Set the variable, in this shell or in `.env`, and import again.");
         } else {
@@ -132,7 +136,7 @@ record ServerContainer(
                     .addUnverified(
                             start.file(),
                             start.subject() + " does not use the official image, so its entrypoint may add settings",
-                            "Compare the topology with the running servers: `stretchc drift`.");
+                            StartCommand.UNKNOWN_PROGRAM_FIX);
         }
     }
 
@@ -147,7 +151,8 @@ record ServerContainer(
         if (files.find(paths.get(1)) == null) {
             throw new ConfException(
                     start.file(),
-                    start.subject() + " uses the configuration built into its image " + Messages.quote(UnknownText.display(image))
+                    start.subject() + " uses the configuration built into its image "
+                            + Messages.quote(UnknownText.display(image))
                             + "\n\nCopy the configuration out of the container, and import that file.");
         }
         start.context()

@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  * @param subject the service, pod or unit, as the start of a sentence
  */
 record StartCommand(ReadContext context, String file, String subject) {
+    static final String UNKNOWN_PROGRAM_FIX =
+            "Add what it changes to the topology, or import the files of a running server.";
+
     private static final Set<String> SHELLS = Set.of("sh", "bash", "ash", "dash");
 
     /** Programs that pass their arguments on unchanged. The first is that of the official Alpine image. */
@@ -66,7 +69,10 @@ record StartCommand(ReadContext context, String file, String subject) {
                 .toList();
         return !settings.isEmpty()
                 && Set.of("authorization.password", "authorization.token").containsAll(settings)
-                && UnknownText.asVariable(value).map(environment::get).filter(value::equals).isPresent();
+                && UnknownText.asVariable(value)
+                        .map(environment::get)
+                        .filter(value::equals)
+                        .isPresent();
     }
 
     /** Reports a command that runs before the server, unless it is known to be harmless. */
@@ -135,7 +141,7 @@ record StartCommand(ReadContext context, String file, String subject) {
                 file,
                 subject + " runs " + Messages.quote(withoutAssignedValue)
                         + ", which may change the server's configuration, variables or arguments",
-                "Compare the topology with the running servers: `stretchc drift`.");
+                UNKNOWN_PROGRAM_FIX);
     }
 
     private static List<String> withoutLaunchers(List<String> words) {

@@ -89,7 +89,8 @@ class ComposeTest {
                 services:
                   root: { command: -c /c/n.conf, <<: *nats, volumes: [{ type: bind, source: ./conf, target: /c }] }
                   middle: { extends: root }""");
-        files.write(FILE, "services: { n1: { extends: { file: base/base.yaml, service: middle }, environment: [B=c] } }");
+        files.write(
+                FILE, "services: { n1: { extends: { file: base/base.yaml, service: middle }, environment: [B=c] } }");
 
         files.assertMeans("server_tags: [a, c]", FILE);
     }

@@ -36,7 +36,9 @@ final class DeploymentFixture implements InputFiles {
 
     @Override
     public List<String> list(String directory) {
-        return texts.keySet().stream().filter(path -> path.startsWith(directory + "/")).toList();
+        return texts.keySet().stream()
+                .filter(path -> path.startsWith(directory + "/"))
+                .toList();
     }
 
     /** Returns the servers of these files, for a Helm release named {@code r}. */
@@ -52,7 +54,8 @@ final class DeploymentFixture implements InputFiles {
     List<ServerConf> servers(String... files) throws ConfException {
         var servers = new ArrayList<ServerConf>();
         for (DeployedServer server : deploy(files)) {
-            ConfBlock conf = server.createReader(context).read(server.configurationOrigin(), server.configurationText());
+            ConfBlock conf =
+                    server.createReader(context).read(server.configurationOrigin(), server.configurationText());
             server.applyCommandLine(conf, context);
             servers.add(ServerConf.of(server, conf));
         }

@@ -47,7 +47,9 @@ class HelmChartTest {
         files.write(VALUES, CLUSTER);
         files.write("more.yaml", override);
 
-        assertThat(files.servers(VALUES, "more.yaml")).extracting(ServerConf::name).containsExactly(name);
+        assertThat(files.servers(VALUES, "more.yaml"))
+                .extracting(ServerConf::name)
+                .containsExactly(name);
         assertThat(files.unverified()).isEmpty();
     }
 

@@ -66,7 +66,8 @@ class KubernetesManifestsTest {
 
     @Test
     void podsOfAStatefulSetAreNumberedFromItsFirstOrdinal() throws Exception {
-        writeWorkload("StatefulSet", "replicas: 2\n  ordinals: { start: 3 }", "env: [{ name: NAME, value: $HOSTNAME }]");
+        writeWorkload(
+                "StatefulSet", "replicas: 2\n  ordinals: { start: 3 }", "env: [{ name: NAME, value: $HOSTNAME }]");
 
         assertThat(files.servers(PODS, DATA)).extracting(ServerConf::name).containsExactly("bus-3", "bus-4");
     }
@@ -82,7 +83,9 @@ class KubernetesManifestsTest {
     void missingConfigMapIsNamed() {
         writeWorkload("StatefulSet", "", "name: nats");
 
-        assertThatThrownBy(() -> files.servers(PODS)).isInstanceOf(ConfException.class).hasMessageContaining("`main`");
+        assertThatThrownBy(() -> files.servers(PODS))
+                .isInstanceOf(ConfException.class)
+                .hasMessageContaining("`main`");
     }
 
     @Test
