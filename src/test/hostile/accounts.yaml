@@ -32,7 +32,7 @@ defaults: &settings
     prof_port: 65432
     debug: true
     connect_error_reports: 7
-    mqtt: { authorization: { username: walrus, password: { env: MQTT_PASSWORD } } }
+    mqtt: { js_domain: walrus, authorization: { password: { env: MQTT_PASSWORD } } }
     ocsp_cache: { birds: [penguin, { deep: ocelot }] }
     cluster: { compression: s2_auto }
     jetstream: { max_outstanding_catchup: 32000000 }

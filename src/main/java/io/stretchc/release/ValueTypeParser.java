@@ -47,7 +47,7 @@ final class ValueTypeParser {
         add("percentage", "a percentage such as `50%`", text("(100|\\d{1,2})%?"));
         add("address", "an address such as `127.0.0.1:8222`", text("([^:]*|\\[.*]):(-1|\\d{1,5})"));
         add("origin", "a URL that starts with `http://` or `https://`", text("(?i)https?://[^/\\s].*"));
-        add("version", "a quoted version such as `\"2.10.0\"`", text("v?\\d+\\.\\d+\\.\\d+.*"));
+        add("version", "a quoted version from `\"2.8.0\"` on", text("v?(?![01]\\.|2\\.[0-7]\\.)\\d+\\.\\d+\\.\\d+.*"));
         add("sha256", "a SHA-256 hash of 64 hexadecimal digits", text("\\p{XDigit}{64}"));
         add("cipher_suite", "a name that `nats-server --help_tls` lists", text("TLS_[A-Z0-9_]+"));
     }

@@ -26,6 +26,7 @@ public final class RuleSet {
             new AccessRules(),
             new LeafRules(),
             ExtraRules::check,
+            ExtraConflictRules::check,
             new RouteSettingRules(),
             new TlsRules(),
             new ExposureRules(),

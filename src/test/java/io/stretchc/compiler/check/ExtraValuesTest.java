@@ -6,6 +6,7 @@ import io.stretchc.Topologies;
 import io.stretchc.language.diag.Code;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExtraValuesTest {
@@ -89,5 +90,28 @@ class ExtraValuesTest {
 
         assertThat(Topologies.compile(yaml).get("C/servers/a1.conf")).contains("ping_interval: \"20s\"\n", "reconnect: \"3s\"\n");
         assertThat(Topologies.compile(yaml.replace("2.12.15", "2.9.25")).get("C/servers/a1.conf")).contains("reconnect: 3\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            store_dir: /x                                               | true
+            default_js_domain: { NOPE: hub }                            | true
+            default_js_domain: { APP: hub }                             | true
+            default_js_domain: { PLAIN: hub }                           | false
+            cluster: { accounts: [APP, APP] }                           | true
+            cluster: { accounts: APP, pool_size: -1 }                   | true
+            cluster: { accounts: APP, pool_size: 5 }                    | false
+            websocket: { jwt_cookie: c }                                | true
+            mqtt: { port: 1883, no_auth_user: nobody }                  | true
+            mqtt: { port: 1883, no_auth_user: app }                     | false
+            authorization: { token: { env: T } }                        | true
+            authorization: { timeout: 3 }                               | false
+            leafnodes: { remotes: [{ url: 'nats://h', account: NOPE }] } | true
+            leafnodes: { remotes: [{ url: 'nats://h', account: $G }] }  | false
+            """)
+    void extraSettingThatConflictsWithTheRestOfTheTopologyIsAnError(String extra, boolean isRefused) {
+        String accounts = "accounts: [{ name: APP, users: [{ user: app }] }, { name: PLAIN, jetstream: { enabled: false } }]";
+
+        assertThat(Topologies.check(TOPOLOGY.formatted(extra) + accounts, Code.TP109)).hasSize(isRefused ? 1 : 0);
     }
 }
