@@ -15,6 +15,7 @@ public final class FileLimits {
 
     /** Returns the clause that says that a file exceeds a size. */
     public static String describeExcess(long maxBytes) {
-        return "it is larger than the limit of " + (maxBytes >= 1 << 20 ? (maxBytes >> 20) + " MB" : maxBytes + " bytes");
+        return "it is larger than the limit of "
+                + (maxBytes >= 1 << 20 ? (maxBytes >> 20) + " MB" : maxBytes + " bytes");
     }
 }

@@ -64,7 +64,8 @@ public final class LineReader {
     private void countLine() throws FormatException {
         completeLines++;
         if (completeLines > FileLimits.MAX_LINES) {
-            throw new FormatException("it is beyond the limit of " + Messages.formatNumber(FileLimits.MAX_LINES) + " lines");
+            throw new FormatException(
+                    "it is beyond the limit of " + Messages.formatNumber(FileLimits.MAX_LINES) + " lines");
         }
     }
 

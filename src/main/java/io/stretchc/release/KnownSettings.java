@@ -95,7 +95,8 @@ public final class KnownSettings {
 
     /** Returns the type of a setting, if it is listed. The name must be in lower case. */
     public static Optional<ValueType> typeOf(String block, String name) {
-        return Optional.ofNullable(BLOCKS.getOrDefault(block, Map.of()).get(name)).map(KnownSetting::type);
+        return Optional.ofNullable(BLOCKS.getOrDefault(block, Map.of()).get(name))
+                .map(KnownSetting::type);
     }
 
     /** Returns the names of the settings that a version has in a block. */

@@ -93,7 +93,9 @@ public sealed interface ValueType {
     record OneOf(List<Alternative> alternatives) implements ValueType {
         @Override
         public Optional<ValueType> match(Setting value, ServerVersion version) {
-            return typesOf(version).flatMap(type -> type.match(value, version).stream()).findFirst();
+            return typesOf(version)
+                    .flatMap(type -> type.match(value, version).stream())
+                    .findFirst();
         }
 
         @Override
@@ -103,7 +105,8 @@ public sealed interface ValueType {
 
         private Stream<ValueType> typesOf(ServerVersion version) {
             return alternatives.stream()
-                    .filter(alternative -> alternative.since() == null || alternative.since().compareTo(version) <= 0)
+                    .filter(alternative ->
+                            alternative.since() == null || alternative.since().compareTo(version) <= 0)
                     .map(Alternative::type);
         }
     }

@@ -65,7 +65,8 @@ final class ValueTypeParser {
         var alternatives = new ArrayList<ValueType.Alternative>();
         for (String alternative : SEPARATOR.split(text, -1)) {
             String[] parts = alternative.split(":", -1);
-            ServerVersion since = parts.length == 1 ? null : ServerVersion.parse(parts[1]).orElseThrow();
+            ServerVersion since =
+                    parts.length == 1 ? null : ServerVersion.parse(parts[1]).orElseThrow();
             alternatives.add(new ValueType.Alternative(parseAlternative(parts[0]), since));
         }
         return new ValueType.OneOf(alternatives);
@@ -105,10 +106,12 @@ final class ValueTypeParser {
 
     private static ValueType choice(String list, BiPredicate<String, String> isSame) {
         List<String> words = List.of(list.split(",", -1));
-        String quoted = Messages.quoteAll(words.stream().map(word -> '"' + word + '"').toList());
+        String quoted =
+                Messages.quoteAll(words.stream().map(word -> '"' + word + '"').toList());
         return new ValueType.Simple(
                 words.size() == 1 ? quoted : "one of " + quoted,
-                value -> value instanceof Setting.Text text && words.stream().anyMatch(word -> isSame.test(word, text.value())));
+                value -> value instanceof Setting.Text text
+                        && words.stream().anyMatch(word -> isSame.test(word, text.value())));
     }
 
     private static boolean isDuration(Setting value) {
@@ -118,11 +121,13 @@ final class ValueTypeParser {
 
     private static Predicate<Setting> literal(String regex) {
         Pattern pattern = Pattern.compile(regex);
-        return value -> value instanceof Setting.Literal literal && pattern.matcher(literal.value()).matches();
+        return value -> value instanceof Setting.Literal literal
+                && pattern.matcher(literal.value()).matches();
     }
 
     private static Predicate<Setting> text(String regex) {
         Pattern pattern = Pattern.compile(regex);
-        return value -> value instanceof Setting.Text text && pattern.matcher(text.value()).matches();
+        return value -> value instanceof Setting.Text text
+                && pattern.matcher(text.value()).matches();
     }
 }

@@ -67,10 +67,13 @@ class LargeFileTest {
             defaults: { tags: [%s] }                             | t            | 1001 | 1,000
             streams: [{ subjects: [%s] }]                        | s            | 100001 | 100,000
             """)
-    void aTopologyWithTooManyEntriesIsRefused(String template, String item, int count, String limit) throws IOException {
+    void aTopologyWithTooManyEntriesIsRefused(String template, String item, int count, String limit)
+            throws IOException {
         String text = template.formatted(String.join(",\n ", Collections.nCopies(count, item)));
 
-        var run = Invocation.of("validate", Files.writeString(directory.resolve("many.yaml"), text).toString());
+        var run = Invocation.of(
+                "validate",
+                Files.writeString(directory.resolve("many.yaml"), text).toString());
 
         assertThat(run.exit()).isEqualTo(1);
         assertThat(run.out()).containsOnlyOnce(" error ").contains("error YM107", "the limit is " + limit + ".");
@@ -116,7 +119,9 @@ class LargeFileTest {
                 .collect(Collectors.joining(", "));
         String text = "format: 1\ncluster: { name: C, server_version: 2.12.15 }\nsites: [" + sites + "]\n";
 
-        var run = Invocation.of("simulate", Files.writeString(directory.resolve("sites.yaml"), text).toString());
+        var run = Invocation.of(
+                "simulate",
+                Files.writeString(directory.resolve("sites.yaml"), text).toString());
 
         assertThat(run.exit()).isZero();
         assertThat(run.out().replaceAll("\\s+", " ")).contains("any 21 peers");

@@ -47,7 +47,8 @@ class SpellingsTest {
     @MethodSource("sameMeaning")
     void usualSpellingIsReadTheSame(String yaml) {
         assertThat(Topologies.codes(yaml)).isEqualTo(Topologies.codes(PLAIN));
-        assertThat(Topologies.resolve(yaml).source()).isEqualTo(Topologies.resolve(PLAIN).source());
+        assertThat(Topologies.resolve(yaml).source())
+                .isEqualTo(Topologies.resolve(PLAIN).source());
     }
 
     @Test
@@ -78,11 +79,20 @@ class SpellingsTest {
 
         assertThat(decimals).isNotEqualTo(yaml);
         assertThat(Topologies.codes(decimals)).isEqualTo(Topologies.codes(yaml));
-        assertThat(Topologies.resolve(decimals).source()).isEqualTo(Topologies.resolve(yaml).source());
+        assertThat(Topologies.resolve(decimals).source())
+                .isEqualTo(Topologies.resolve(yaml).source());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replicas: 1.5", "max_msgs: 1e19", "max_msgs: 1_000", "max_bytes: 9999999999TB", "max_age: 300y", "max_age: 60"})
+    @ValueSource(
+            strings = {
+                "replicas: 1.5",
+                "max_msgs: 1e19",
+                "max_msgs: 1_000",
+                "max_bytes: 9999999999TB",
+                "max_age: 300y",
+                "max_age: 60"
+            })
     void numberThatCannotBeReadIsRefused(String setting) {
         assertThat(Topologies.codes(PLAIN.replace("replicas: 1", setting)))
                 .filteredOn(code -> code.name().startsWith("SC"))

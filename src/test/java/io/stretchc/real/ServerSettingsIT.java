@@ -41,7 +41,8 @@ final class ServerSettingsIT {
     private static final int FIRST_ROUTE_PORT = 21470;
     private static final int FIRST_MONITOR_PORT = 21480;
     private static final List<Integer> THREE_SERVERS = List.of(0, 1, 2);
-    private static final String AUTHORIZATION = "authorization: { user: route, password: { env: ROUTE_PASSWORD }, timeout: 5 }";
+    private static final String AUTHORIZATION =
+            "authorization: { user: route, password: { env: ROUTE_PASSWORD }, timeout: 5 }";
 
     @TempDir
     private Path home = Path.of("");
@@ -79,10 +80,12 @@ final class ServerSettingsIT {
         start(0, version, compile(version, 1, "", ", limits: { max_connections: -1 }", ""), "");
 
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), FIRST_CLIENT_PORT);
-                var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
+                var lines =
+                        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
             assertThat(lines.readLine()).startsWith("INFO");
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.UTF_8));
-            boolean rejects = ServerFact.NO_CONNECTIONS_BELOW_ONE.isTrueFor(ServerVersion.parse(version).orElseThrow());
+            boolean rejects = ServerFact.NO_CONNECTIONS_BELOW_ONE.isTrueFor(
+                    ServerVersion.parse(version).orElseThrow());
             assertThat(lines.readLine()).startsWith(rejects ? "-ERR 'maximum connections" : "PONG");
         }
     }
@@ -116,7 +119,8 @@ final class ServerSettingsIT {
         }
         awaitFullMesh();
 
-        RealServer seed = start(0, "2.15.4", compile("2.15.4", THREE_SERVERS.size(), seeds + ", " + AUTHORIZATION, "", ""), "first");
+        RealServer seed = start(
+                0, "2.15.4", compile("2.15.4", THREE_SERVERS.size(), seeds + ", " + AUTHORIZATION, "", ""), "first");
 
         await().until(() -> seed.log().contains("Authentication Failure"));
         assertThat(peersOf(0)).isEmpty();
@@ -144,43 +148,57 @@ final class ServerSettingsIT {
                 defaults: { listen: 127.0.0.1, jetstream: false%s }
                 sites: [{ name: a, servers: [%s] }]
                 %s""".formatted(version, routes, defaults, list, rest);
-        return CompiledTopologies.compileText("t.yaml", text, Files.createTempDirectory(home, "out")).resolve("C");
+        return CompiledTopologies.compileText("t.yaml", text, Files.createTempDirectory(home, "out"))
+                .resolve("C");
     }
 
     /** Starts or restarts a server, with the routes that the comment in its configuration asks for. */
     private RealServer start(int index, String version, Path compiled, String password) throws IOException {
         Optional.ofNullable(servers.remove(index)).ifPresent(RealServer::close);
         String file = "servers/s" + index + ".conf";
-        Matcher form = Pattern.compile("# ROUTE_PASSWORD_ROUTES='(.*)'").matcher(Files.readString(compiled.resolve(file)));
+        Matcher form =
+                Pattern.compile("# ROUTE_PASSWORD_ROUTES='(.*)'").matcher(Files.readString(compiled.resolve(file)));
         Map<String, String> environment = form.find()
-                ? Map.of("ROUTE_PASSWORD", password, "ROUTE_PASSWORD_ROUTES", form.group(1).replace("USER:PASSWORD", "route:" + password))
+                ? Map.of(
+                        "ROUTE_PASSWORD",
+                        password,
+                        "ROUTE_PASSWORD_ROUTES",
+                        form.group(1).replace("USER:PASSWORD", "route:" + password))
                 : Map.of();
         RealServer server = RealServer.start(Binaries.of(version), compiled, file, home, environment);
         servers.put(index, server);
-        await().ignoreExceptions().until(() -> monitor(index, "healthz").path("status").asText().equals("ok"));
+        await().ignoreExceptions()
+                .until(() -> monitor(index, "healthz").path("status").asText().equals("ok"));
         return server;
     }
 
     private static void awaitFullMesh() {
         for (int server : THREE_SERVERS) {
-            await().untilAsserted(() -> assertThat(peersOf(server)).as("peers of s%s", server).hasSize(THREE_SERVERS.size() - 1));
+            await().untilAsserted(() ->
+                    assertThat(peersOf(server)).as("peers of s%s", server).hasSize(THREE_SERVERS.size() - 1));
         }
     }
 
     private static Set<String> peersOf(int server) throws IOException {
-        return monitor(server, "routez").path("routes").valueStream()
+        return monitor(server, "routez")
+                .path("routes")
+                .valueStream()
                 .map(route -> route.path("remote_name").asText())
                 .collect(Collectors.toSet());
     }
 
     private static JsonNode monitor(int server, String page) throws IOException {
-        try (InputStream in = URI.create("http://127.0.0.1:" + (FIRST_MONITOR_PORT + server) + "/" + page).toURL().openStream()) {
+        try (InputStream in = URI.create("http://127.0.0.1:" + (FIRST_MONITOR_PORT + server) + "/" + page)
+                .toURL()
+                .openStream()) {
             return new ObjectMapper().readTree(in);
         }
     }
 
     private static String presentedSubject(Certificates authority, String name) throws Exception {
-        try (var socket = (SSLSocket) authority.trustingContext().getSocketFactory()
+        try (var socket = (SSLSocket) authority
+                .trustingContext()
+                .getSocketFactory()
                 .createSocket(InetAddress.getLoopbackAddress(), FIRST_CLIENT_PORT)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setServerNames(List.of(new SNIHostName(name)));

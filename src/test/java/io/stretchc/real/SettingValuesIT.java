@@ -44,10 +44,12 @@ final class SettingValuesIT {
                     + "|.*authorization.timeout|remote.jetstream_cluster_migrate|tls.ca_certs_match");
 
     /** An incomplete configuration fails as well, but only a wrong value is reported with its line or in these words. */
-    private static final Pattern WRONG_VALUE = Pattern.compile("one.conf:1:|Expected|interface conversion|invalid duration");
+    private static final Pattern WRONG_VALUE =
+            Pattern.compile("one.conf:1:|Expected|interface conversion|invalid duration");
 
     /** A server starts with these settings, although {@code -t} fails because of the warning. */
-    private static final Pattern WARNING = Pattern.compile("converted to a duration|will reset to|setting ignored|is deprecated");
+    private static final Pattern WARNING =
+            Pattern.compile("converted to a duration|will reset to|setting ignored|is deprecated");
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.11.17", "2.15.4"})
@@ -67,7 +69,8 @@ final class SettingValuesIT {
                     String text = block.getValue().formatted(name + ": " + value.getKey()) + "\n";
                     if (!exceptions.matcher(setting).matches()
                             && isListed == isRejected(versionText, Files.writeString(home.resolve("one.conf"), text))) {
-                        disagreements.add((isListed ? "the server rejects " : "the server accepts ") + setting + ": " + value.getKey());
+                        disagreements.add((isListed ? "the server rejects " : "the server accepts ") + setting + ": "
+                                + value.getKey());
                     }
                 }
             }
@@ -79,6 +82,8 @@ final class SettingValuesIT {
     private static boolean isRejected(String version, Path file) {
         ProcessResult check =
                 ProcessRunner.run(Duration.ofMinutes(1), Binaries.of(version).toString(), "-t", "-c", file.toString());
-        return !check.isSuccess() && WRONG_VALUE.matcher(check.err()).find() && !WARNING.matcher(check.err()).find();
+        return !check.isSuccess()
+                && WRONG_VALUE.matcher(check.err()).find()
+                && !WARNING.matcher(check.err()).find();
     }
 }

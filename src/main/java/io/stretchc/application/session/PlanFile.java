@@ -78,7 +78,8 @@ public final class PlanFile {
     /** Reads a plan. An unusable file ends the command. */
     public static PlanCodec.Reading.Good read(String file, Console console) {
         PlanCodec.Reading reading;
-        try (InputStream in = file.equals("-") ? console.in() : InputFile.open(InputFile.path(file), FileLimits.MAX_BYTES)) {
+        try (InputStream in =
+                file.equals("-") ? console.in() : InputFile.open(InputFile.path(file), FileLimits.MAX_BYTES)) {
             reading = new PlanCodec().read(in, FileLimits.MAX_BYTES);
         } catch (IOException e) {
             throw new CommandExitException(

@@ -65,7 +65,8 @@ public final class SnapshotFile {
 
     /** Reads a snapshot and its fingerprint. An unusable file ends the command. */
     public static SnapshotCodec.Reading.Good readWithFingerprint(String name, Console console) {
-        try (InputStream in = name.equals("-") ? console.in() : InputFile.open(InputFile.path(name), FileLimits.MAX_BYTES)) {
+        try (InputStream in =
+                name.equals("-") ? console.in() : InputFile.open(InputFile.path(name), FileLimits.MAX_BYTES)) {
             SnapshotCodec.Reading reading = new SnapshotCodec().read(in, FileLimits.MAX_BYTES);
             if (reading instanceof SnapshotCodec.Reading.Good good) {
                 return good;

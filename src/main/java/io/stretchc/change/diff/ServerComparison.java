@@ -44,7 +44,8 @@ final class ServerComparison {
     private final SortedSet<String> accountVariables;
 
     /** Compares what the configurations mean to nats-server. */
-    static ServerComparison byMeaning(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
+    static ServerComparison byMeaning(
+            ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
         return new ServerComparison(compiler, reloads, before, after, SettingChanges::betweenMeanings);
     }
 
@@ -52,14 +53,19 @@ final class ServerComparison {
      * Finds what running servers must take. If they report a digest of their configuration, that includes another
      * spelling of the same value: without it, the digest would later look like an unknown change.
      */
-    static ServerComparison forRollout(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
+    static ServerComparison forRollout(
+            ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after) {
         ServerVersion version = after.version();
         return version == null || ServerFact.CONFIG_DIGEST.isTrueFor(version)
                 ? new ServerComparison(compiler, reloads, before, after, SettingChanges::between)
                 : byMeaning(compiler, reloads, before, after);
     }
 
-    private ServerComparison(ConfigCompiler compiler, ReloadTable reloads, ClusterModel before, ClusterModel after,
+    private ServerComparison(
+            ConfigCompiler compiler,
+            ReloadTable reloads,
+            ClusterModel before,
+            ClusterModel after,
             BiFunction<ConfBlock, ConfBlock, List<SettingChange>> differences) {
         this.differences = differences;
         this.compiler = compiler;
@@ -68,8 +74,8 @@ final class ServerComparison {
         this.after = after;
         ConfBlock old = SettingChanges.read(compiler.accounts(before).text(), "");
         ConfBlock now = SettingChanges.read(compiler.accounts(after).text(), "");
-        this.accountChanges = new ArrayList<>(
-                ClassifiedChange.classifyAll(differences.apply(old, now), reloads, before.version()));
+        this.accountChanges =
+                new ArrayList<>(ClassifiedChange.classifyAll(differences.apply(old, now), reloads, before.version()));
         accountChanges.addAll(newVariables(now, SettingChanges.environmentVariables(old)));
         permissionChanges = PermissionComparison.between(old, now);
         accountVariables = SettingChanges.environmentVariables(old);
@@ -133,7 +139,9 @@ final class ServerComparison {
         }
         // The comments say on which host a standby server runs.
         return !comments(oldText).equals(comments(text))
-                || !differences.apply(SettingChanges.read(oldText, ""), SettingChanges.read(text, "")).isEmpty();
+                || !differences
+                        .apply(SettingChanges.read(oldText, ""), SettingChanges.read(text, ""))
+                        .isEmpty();
     }
 
     private static List<String> comments(String text) {

@@ -99,7 +99,10 @@ public final class SurvivalAnalysis {
         int servers = group.size() - Quorum.of(group.size()) + 1;
         for (int size = 1; size <= sites.size(); size++) {
             if (Combinations.count(sites.size(), size) > MAX_SITE_COMBINATIONS) {
-                return new BreakingPoint(groups, servers, findOneStoppingLoss(group, sites).stream().toList());
+                return new BreakingPoint(
+                        groups,
+                        servers,
+                        findOneStoppingLoss(group, sites).stream().toList());
             }
             List<LossCase> found = Combinations.of(sites.size(), size)
                     .map(chosen -> union(sites, chosen))
@@ -116,7 +119,8 @@ public final class SurvivalAnalysis {
     private static Optional<LossCase> findOneStoppingLoss(RaftGroup group, List<LossCase> sites) {
         int[] order = IntStream.range(0, sites.size())
                 .boxed()
-                .sorted(Comparator.comparingInt(site -> group.survivorsAtWorst(sites.get(site).servers())))
+                .sorted(Comparator.comparingInt(
+                        site -> group.survivorsAtWorst(sites.get(site).servers())))
                 .mapToInt(Integer::intValue)
                 .toArray();
         return IntStream.rangeClosed(1, order.length)

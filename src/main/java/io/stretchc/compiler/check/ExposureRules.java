@@ -24,7 +24,8 @@ final class ExposureRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
-            List<ServerModel> servers = cluster.all().filter(server -> !server.hasSchemaErrors()).toList();
+            List<ServerModel> servers =
+                    cluster.all().filter(server -> !server.hasSchemaErrors()).toList();
             if (cluster.hasRoutePort()) {
                 checkRoutes(cluster, servers, diagnostics);
             }
@@ -95,8 +96,8 @@ final class ExposureRules implements Rule {
             List<ServerModel> servers, String block, @Nullable TlsBlock tls, Path path, Diagnostics diagnostics) {
         if (tls == null
                 && servers.stream()
-                        .anyMatch(server ->
-                                isOnNetwork(server, block) && server.extra().block(block).get(AUTHORIZATION) != null)) {
+                        .anyMatch(server -> isOnNetwork(server, block)
+                                && server.extra().block(block).get(AUTHORIZATION) != null)) {
             diagnostics.add(Code.NW202, path, """
                     Servers send the password of their %s in plaintext.
 
@@ -143,5 +144,4 @@ final class ExposureRules implements Rule {
     private static boolean isOnNetwork(ServerModel server, String block) {
         return !Machines.isLoopback(server.host()) && !Machines.isLoopback(server.listenHostOf(block));
     }
-
 }

@@ -32,12 +32,22 @@ record ExtraConflictRules(Access access, ServerModel server) {
     static void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
             var reported = new HashSet<Conflict>();
-            cluster.all().filter(server -> !server.hasSchemaErrors()).forEach(server ->
-                    new ExtraConflictRules(cluster.access(), server).findConflicts().filter(reported::add)
-                            .forEach(conflict -> diagnostics.add(Code.TP109, server.path(), """
+            cluster.all()
+                    .filter(server -> !server.hasSchemaErrors())
+                    .forEach(server -> new ExtraConflictRules(cluster.access(), server)
+                            .findConflicts()
+                            .filter(reported::add)
+                            .forEach(conflict -> diagnostics.add(
+                                    Code.TP109,
+                                    server.path(),
+                                    """
                                     Server `%s` will not start: `%s` in `extra` %s.
 
-                                    %s.""", server.name(), conflict.setting(), conflict.cause(), conflict.remedy())));
+                                    %s.""",
+                                    server.name(),
+                                    conflict.setting(),
+                                    conflict.cause(),
+                                    conflict.remedy())));
         }
     }
 
@@ -45,7 +55,8 @@ record ExtraConflictRules(Access access, ServerModel server) {
         Setting.Block extra = server.extra();
         var conflicts = new ArrayList<Conflict>();
         if (server.votes() && hasAny(extra, "store_dir", "storedir")) {
-            conflicts.add(new Conflict("store_dir", "repeats the directory of JetStream", "Use the topology key `store_dir`"));
+            conflicts.add(new Conflict(
+                    "store_dir", "repeats the directory of JetStream", "Use the topology key `store_dir`"));
         }
         checkPinnedAccounts(extra.block("cluster"), conflicts);
         // With an operator or an included file, the topology does not know all accounts and users.
@@ -62,8 +73,11 @@ record ExtraConflictRules(Access access, ServerModel server) {
         if (pinned.stream().distinct().count() < pinned.size()) {
             conflicts.add(new Conflict("cluster.accounts", "lists an account twice", "Remove the duplicate"));
         }
-        if (!pinned.isEmpty() && cluster.get("pool_size") instanceof Setting.Literal size && size.value().startsWith("-")) {
-            conflicts.add(new Conflict("cluster.accounts", "needs a pool of routes", "Remove it, or the negative `pool_size`"));
+        if (!pinned.isEmpty()
+                && cluster.get("pool_size") instanceof Setting.Literal size
+                && size.value().startsWith("-")) {
+            conflicts.add(new Conflict(
+                    "cluster.accounts", "needs a pool of routes", "Remove it, or the negative `pool_size`"));
         }
     }
 
@@ -105,7 +119,8 @@ record ExtraConflictRules(Access access, ServerModel server) {
     private void requireAccount(String setting, String written, List<Conflict> conflicts) {
         String name = server.expandPlaceholders(written);
         if (!name.isEmpty() && !name.startsWith("$") && findAccount(name).isEmpty()) {
-            conflicts.add(new Conflict(setting, "names the unknown account " + Messages.quote(name), "Declare it under `accounts`"));
+            conflicts.add(new Conflict(
+                    setting, "names the unknown account " + Messages.quote(name), "Declare it under `accounts`"));
         }
     }
 
@@ -113,7 +128,8 @@ record ExtraConflictRules(Access access, ServerModel server) {
         boolean hasUsers = users().findAny().isPresent();
         String remedy = "Declare the user under `accounts`";
         if (hasUsers && hasSingleUser(extra.block("authorization"))) {
-            conflicts.add(new Conflict("authorization", "has a user or token besides the users of the accounts", remedy));
+            conflicts.add(
+                    new Conflict("authorization", "has a user or token besides the users of the accounts", remedy));
         }
         for (String listener : List.of("websocket", "mqtt")) {
             Setting.Block block = extra.block(listener);
@@ -121,24 +137,30 @@ record ExtraConflictRules(Access access, ServerModel server) {
                 continue; // nats-server ignores the settings of a listener that is off
             }
             if (hasUsers && hasSingleUser(block.block("authorization"))) {
-                conflicts.add(new Conflict(listener + ".authorization", "has a user or token besides the users of the accounts", remedy));
+                conflicts.add(new Conflict(
+                        listener + ".authorization", "has a user or token besides the users of the accounts", remedy));
             }
             if (extra.block("authorization").get("users") == null) {
                 texts(block.get("no_auth_user")).stream()
                         .map(server::expandPlaceholders)
-                        .filter(name -> !name.isEmpty() && users().noneMatch(user -> user.id().equals(name)))
-                        .forEach(name -> conflicts.add(
-                                new Conflict(listener + ".no_auth_user", "names the unknown user " + Messages.quote(name), remedy)));
+                        .filter(name -> !name.isEmpty()
+                                && users().noneMatch(user -> user.id().equals(name)))
+                        .forEach(name -> conflicts.add(new Conflict(
+                                listener + ".no_auth_user", "names the unknown user " + Messages.quote(name), remedy)));
             }
         }
     }
 
     private Stream<UserSpec> users() {
-        return access.accounts().stream().flatMap(account -> account.users().stream()).filter(user -> !user.isToken());
+        return access.accounts().stream()
+                .flatMap(account -> account.users().stream())
+                .filter(user -> !user.isToken());
     }
 
     private Optional<AccountSpec> findAccount(String name) {
-        return access.accounts().stream().filter(account -> !account.isGlobal() && account.name().text().equals(name)).findFirst();
+        return access.accounts().stream()
+                .filter(account -> !account.isGlobal() && account.name().text().equals(name))
+                .findFirst();
     }
 
     private static boolean hasSingleUser(Setting.Block authorization) {

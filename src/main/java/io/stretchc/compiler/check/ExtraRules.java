@@ -129,13 +129,14 @@ record ExtraRules(
     }
 
     private void checkTls(TlsBlock block, Path path) {
-        var generated =
-                new HashSet<>(Set.of("cert_file", "key_file", "certs", "ca_file", "verify", "verify_and_map", "timeout"));
+        var generated = new HashSet<>(
+                Set.of("cert_file", "key_file", "certs", "ca_file", "verify", "verify_and_map", "timeout"));
         if (block.handshakeFirst()) {
             generated.add("handshake_first");
         }
         checkOwnedExtra("tls", block.extra(), generated, path);
-        if (CLIENT_TLS_KINDS.contains(path.segment()) && Setting.Literal.TRUE.equals(block.extra().get(KNOWN_URLS))) {
+        if (CLIENT_TLS_KINDS.contains(path.segment())
+                && Setting.Literal.TRUE.equals(block.extra().get(KNOWN_URLS))) {
             diagnostics.add(Code.TP109, path.child("extra").child(KNOWN_URLS), """
                     nats-server will not start: `%s` applies only to routes and gateways.
 

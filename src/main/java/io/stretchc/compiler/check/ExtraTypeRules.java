@@ -26,7 +26,8 @@ record ExtraTypeRules(Diagnostics diagnostics, ServerVersion version) {
                 continue; // ExtraSyntaxRules checks these
             }
             if (KnownSettings.has(block, name, version)) {
-                KnownSettings.typeOf(block, name).ifPresent(type -> checkValue(type, entry.value(), entry.name(), entryPath));
+                KnownSettings.typeOf(block, name)
+                        .ifPresent(type -> checkValue(type, entry.value(), entry.name(), entryPath));
             } else {
                 reportUnknown(block, name, entryPath);
             }
@@ -46,7 +47,8 @@ record ExtraTypeRules(Diagnostics diagnostics, ServerVersion version) {
         } else if (matched instanceof ValueType.ListOf list && value instanceof Setting.Sequence sequence) {
             path.forEachItem(sequence.items(), (item, itemPath) -> checkValue(list.items(), item, name, itemPath));
         } else if (matched instanceof ValueType.MapOf map && value instanceof Setting.Block block) {
-            block.entries().forEach(entry -> checkValue(map.values(), entry.value(), entry.name(), path.child(entry.name())));
+            block.entries()
+                    .forEach(entry -> checkValue(map.values(), entry.value(), entry.name(), path.child(entry.name())));
         } else if (matched instanceof ValueType.Block known && value instanceof Setting.Block block) {
             checkBlock(known.name(), block, path);
         }
@@ -55,7 +57,9 @@ record ExtraTypeRules(Diagnostics diagnostics, ServerVersion version) {
     private void reportUnknown(String block, String name, Path path) {
         List<String> segments = path.segments();
         String displayName = String.join(".", segments.subList(segments.indexOf("extra") + 1, segments.size()));
-        String since = KnownSettings.since(block, name, version).map(v -> "nats-server " + v).orElse("");
+        String since = KnownSettings.since(block, name, version)
+                .map(v -> "nats-server " + v)
+                .orElse("");
         String remedy = since.isEmpty()
                 ? NameSuggester.findClosest(name, KnownSettings.names(block, version))
                         .map(near -> "Did you mean " + Messages.quote(near) + "?")

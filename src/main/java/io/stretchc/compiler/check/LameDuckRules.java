@@ -47,7 +47,7 @@ final class LameDuckRules implements Rule {
         }
         int sign = text.value().startsWith("-") ? -1 : 1;
         return Age.parseServerSyntax(text.value().replaceFirst("^[-+]", "")).stream()
-                        .mapToDouble(age -> sign * age.nanoseconds().doubleValue() / NANOS_PER_SECOND)
-                        .findFirst();
+                .mapToDouble(age -> sign * age.nanoseconds().doubleValue() / NANOS_PER_SECOND)
+                .findFirst();
     }
 }

@@ -24,7 +24,8 @@ final class LimitRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
-            List<ServerModel> servers = cluster.all().filter(s -> !s.hasSchemaErrors()).toList();
+            List<ServerModel> servers =
+                    cluster.all().filter(s -> !s.hasSchemaErrors()).toList();
             checkPayload(servers, diagnostics);
             ServerVersion version = cluster.version();
             if (version != null) {
@@ -64,11 +65,17 @@ final class LimitRules implements Rule {
         servers.stream()
                 .filter(server -> server.rejectsAllClientsOn(version))
                 .findFirst()
-                .ifPresent(server -> diagnostics.add(Code.TP117, server.path().child("limits").child("max_connections"), """
+                .ifPresent(server -> diagnostics.add(
+                        Code.TP117,
+                        server.path().child("limits").child("max_connections"),
+                        """
                     Server `%s` will reject every client: since nats-server %s, that is the meaning of
                     `max_connections: %s`.
 
-                    For no limit, set `max_connections: 2147483647`.""", server.name(), ServerFact.NO_CONNECTIONS_BELOW_ONE.since(), server.limits().maxConnections()));
+                    For no limit, set `max_connections: 2147483647`.""",
+                        server.name(),
+                        ServerFact.NO_CONNECTIONS_BELOW_ONE.since(),
+                        server.limits().maxConnections()));
     }
 
     private static long maxPayload(ServerModel server) {

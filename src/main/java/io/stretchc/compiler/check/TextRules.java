@@ -74,15 +74,18 @@ final class TextRules {
     }
 
     private static boolean isForbidden(int codePoint) {
-        return Character.isISOControl(codePoint) || isSurrogate(codePoint) || codePoint == 0xFFFE || codePoint == 0xFFFF;
+        return Character.isISOControl(codePoint)
+                || isSurrogate(codePoint)
+                || codePoint == 0xFFFE
+                || codePoint == 0xFFFF;
     }
 
     private static void checkCharacters(String text, IntPredicate isInvalid, Path path, Diagnostics diagnostics) {
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             int codePoint = text.codePointAt(i);
             if (isInvalid.test(codePoint)) {
-                String description =
-                        (isSurrogate(codePoint) ? "unpaired surrogate" : "control character") + " U+%04X".formatted(codePoint);
+                String description = (isSurrogate(codePoint) ? "unpaired surrogate" : "control character")
+                        + " U+%04X".formatted(codePoint);
                 diagnostics.add(Code.TP109, path, """
                         `%s` contains the %s at position %s.
 

@@ -82,7 +82,8 @@ record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<S
         boolean hasSubjects = MAPPINGS.contains(blockName.toLowerCase(Locale.ROOT));
         text.append("{\n");
         for (Setting.Entry entry : block.entries()) {
-            boolean needsQuotes = hasSubjects || !entry.hasPlainName() || entry.name().equalsIgnoreCase(INCLUDE);
+            boolean needsQuotes =
+                    hasSubjects || !entry.hasPlainName() || entry.name().equalsIgnoreCase(INCLUDE);
             text.append(indent)
                     .append("  ")
                     .append(needsQuotes ? ConfText.quotedName(entry.name()) : entry.name())

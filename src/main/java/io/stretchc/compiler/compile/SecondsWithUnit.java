@@ -34,7 +34,9 @@ record SecondsWithUnit(ServerVersion version) {
             return rewriteBlock(known.name(), block);
         }
         if (matched instanceof ValueType.ListOf list && value instanceof Setting.Sequence sequence) {
-            return new Setting.Sequence(sequence.items().stream().map(item -> rewrite(list.items(), item)).toList());
+            return new Setting.Sequence(sequence.items().stream()
+                    .map(item -> rewrite(list.items(), item))
+                    .toList());
         }
         return value;
     }

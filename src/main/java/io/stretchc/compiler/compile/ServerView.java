@@ -55,8 +55,13 @@ final class ServerView {
         values.put("role", server.role().title());
         values.put("site", Objects.toString(server.declaredSite(), ""));
         values.put("host", server.host());
-        Optional<ServerModel> original = server.role() == Role.STAND_IN ? cluster.server(server.name()) : Optional.empty();
-        put(values, "original", original.map(model -> "site " + model.declaredSite() + ", on host " + model.host()).orElse(null));
+        Optional<ServerModel> original =
+                server.role() == Role.STAND_IN ? cluster.server(server.name()) : Optional.empty();
+        put(
+                values,
+                "original",
+                original.map(model -> "site " + model.declaredSite() + ", on host " + model.host())
+                        .orElse(null));
         values.put("tags", ConfText.quoted(server.tags()));
         put(values, "accounts", server.site() == null ? null : accountsBySite.get(server.site()));
         putQuoted(values, "listen", new HostPort(server.listen(), server.ports().client()).toString());
@@ -111,7 +116,8 @@ final class ServerView {
         putBytes(values, "max_file_store", limits.maxFileStore());
         // Where 0 selects the default, a server reports that default, which would look like drift.
         ServerVersion version = cluster.version();
-        boolean isDefault = Objects.equals(limits.maxConnections(), 0) && version != null && !server.rejectsAllClientsOn(version);
+        boolean isDefault =
+                Objects.equals(limits.maxConnections(), 0) && version != null && !server.rejectsAllClientsOn(version);
         put(values, "max_connections", isDefault ? null : Objects.toString(limits.maxConnections(), ""));
         putBytes(values, "max_payload", limits.maxPayload());
         putBytes(values, "max_pending", limits.maxPending());
@@ -210,7 +216,11 @@ final class ServerView {
             return null;
         }
         var values = new LinkedHashMap<String, Object>();
-        values.put("certificates", tls.certificates().stream().map(files -> keyPairValues(files, server)).toList());
+        values.put(
+                "certificates",
+                tls.certificates().stream()
+                        .map(files -> keyPairValues(files, server))
+                        .toList());
         values.put("lists_certificates", tls.listsCertificates());
         putQuoted(values, "ca_file", tls.caFile());
         boolean configurable = verification == ClientVerification.AS_DECLARED;

@@ -84,12 +84,15 @@ public final class SettingChanges {
     /** Returns a test for whether a change is of one of these settings, of a part of one, or of a block around one. */
     private static Predicate<SettingChange> overlapsAnyOf(List<SettingChange> changes) {
         Set<String> names = changes.stream().map(SettingChange::name).collect(Collectors.toSet());
-        Set<String> blocks = names.stream().flatMap(SettingChanges::withEnclosingBlocks).collect(Collectors.toSet());
-        return change -> blocks.contains(change.name()) || withEnclosingBlocks(change.name()).anyMatch(names::contains);
+        Set<String> blocks =
+                names.stream().flatMap(SettingChanges::withEnclosingBlocks).collect(Collectors.toSet());
+        return change -> blocks.contains(change.name())
+                || withEnclosingBlocks(change.name()).anyMatch(names::contains);
     }
 
     private static Stream<String> withEnclosingBlocks(String name) {
-        return Stream.iterate(name, part -> !part.isEmpty(), part -> part.substring(0, Math.max(0, part.lastIndexOf('.'))));
+        return Stream.iterate(
+                name, part -> !part.isEmpty(), part -> part.substring(0, Math.max(0, part.lastIndexOf('.'))));
     }
 
     private void compareBlocks(Map<?, ?> before, Map<?, ?> after, String name, String kind) {

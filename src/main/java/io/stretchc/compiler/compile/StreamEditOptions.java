@@ -41,7 +41,8 @@ public final class StreamEditOptions {
             case "max_consumers" -> List.of(option + Math.max(0, value.asLong()));
             case "max_age" -> List.of(option + duration(value));
             case "duplicate_window" -> List.of("--dupe-window=" + duration(value));
-            case "compression", "discard", "retention" -> value.isTextual() ? List.of(option + value.asText()) : List.of();
+            case "compression", "discard", "retention" ->
+                value.isTextual() ? List.of(option + value.asText()) : List.of();
             case "description" -> isPassable(value.asText("")) ? List.of(option + value.asText()) : List.of();
             case "subjects" -> subjects(JsonText.texts(value));
             default -> List.of();

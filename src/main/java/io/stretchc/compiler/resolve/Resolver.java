@@ -62,7 +62,8 @@ public record Resolver(Topology topology, Doubts doubts) {
         var servers = new ArrayList<ServerModel>();
         var standbys = new ArrayList<ServerModel>();
         UniqueTag uniqueTag = topology.cluster().uniqueTag();
-        ServerSettings clusterDefaults = RouteAuthorization.addTo(topology.defaults(), topology.cluster().routeCredentials());
+        ServerSettings clusterDefaults =
+                RouteAuthorization.addTo(topology.defaults(), topology.cluster().routeCredentials());
         Path.ROOT.child("sites").forEachItem(topology.sites(), (site, sitePath) -> {
             ServerSettings defaults = site.defaults().inheritFrom(clusterDefaults);
             sitePath.child("servers").forEachItem(site.servers(), (spec, path) -> {
@@ -134,8 +135,7 @@ public record Resolver(Topology topology, Doubts doubts) {
         var servers = new ArrayList<ServerModel>();
         ServerSettings defaults = RouteAuthorization.addTo(leaf.defaults(), leaf.routeCredentials());
         leafPath.child("servers").forEachItem(leaf.servers(), (spec, path) -> {
-            servers.add(resolveServer(
-                    spec, spec.currentName(), Role.SERVER, null, defaults, leaf.uniqueTag(), path));
+            servers.add(resolveServer(spec, spec.currentName(), Role.SERVER, null, defaults, leaf.uniqueTag(), path));
         });
         Stream<ServerSettings> settings =
                 leaf.servers().stream().map(s -> s.settings().inheritFrom(leaf.defaults()));

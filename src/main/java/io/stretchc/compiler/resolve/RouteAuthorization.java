@@ -28,9 +28,11 @@ public final class RouteAuthorization {
         }
         var entries = new ArrayList<Setting.Entry>();
         entries.add(new Setting.Entry("user", new Setting.Text(credentials.user())));
-        entries.add(new Setting.Entry("password", new Setting.Variable(credentials.password().variable())));
+        entries.add(new Setting.Entry(
+                "password", new Setting.Variable(credentials.password().variable())));
         if (credentials.timeoutSeconds() != null) {
-            entries.add(new Setting.Entry("timeout", new Setting.Literal(credentials.timeoutSeconds().toString())));
+            entries.add(new Setting.Entry(
+                    "timeout", new Setting.Literal(credentials.timeoutSeconds().toString())));
         }
         var authorization = Setting.Block.of("cluster", Setting.Block.of("authorization", new Setting.Block(entries)));
         return defaults.withExtra(authorization.mergeOver(defaults.extra()));

@@ -210,10 +210,12 @@ final class PodChecks {
     /** Standby servers connect to each other by the names that they advertise. */
     private void checkCertificate(ServerModel standby, TlsBlock tls, Release release, Map<String, String> files)
             throws HostException {
-        List<String> paths = tls.certFiles().stream().map(standby::expandPlaceholders).toList();
+        List<String> paths =
+                tls.certFiles().stream().map(standby::expandPlaceholders).toList();
         boolean hasName = false;
         for (String path : paths) {
-            hasName |= CertificateNames.of(readCertificate(path, release, files)).matchesHost(standby.host());
+            hasName |=
+                    CertificateNames.of(readCertificate(path, release, files)).matchesHost(standby.host());
         }
         if (standby.advertise() && !hasName) {
             throw new ProblemException(Kind.CERTIFICATE, """

@@ -119,10 +119,12 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
     private List<HostProblem> checkCertificates(TlsBlock tls, String kind) {
         List<String> paths = tls.certFiles().stream()
                 .map(server().model()::expandPlaceholders)
-                .filter(server().files()::contains)
+                .filter(path -> server().files().contains(path))
                 .toList();
         boolean needsName = VERIFIED_BY_NAME.contains(kind)
-                && paths.stream().allMatch(path -> checkCertificate(path, /* needsName= */ true).isPresent());
+                && paths.stream()
+                        .allMatch(path ->
+                                checkCertificate(path, /* needsName= */ true).isPresent());
         return paths.stream()
                 .flatMap(path -> checkCertificate(path, needsName).stream())
                 .toList();
@@ -160,8 +162,7 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         if (notBefore.isAfter(host.time())) {
             return Optional.of("is not valid before " + notBefore);
         }
-        return needsName
-                        && !CertificateNames.of(certificate).matchesHost(host.host())
+        return needsName && !CertificateNames.of(certificate).matchesHost(host.host())
                 ? Optional.of("does not have this host's name in its `subjectAltName`")
                 : Optional.empty();
     }

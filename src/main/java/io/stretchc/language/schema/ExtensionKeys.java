@@ -24,7 +24,10 @@ public record ExtensionKeys(TopologySchema schema) {
         if (node instanceof SourceNode.Sequence sequence) {
             JsonNode items = schema.items(expected);
             return new SourceNode.Sequence(
-                    sequence.items().stream().map(item -> removeFrom(item, items)).toList(), sequence.span());
+                    sequence.items().stream()
+                            .map(item -> removeFrom(item, items))
+                            .toList(),
+                    sequence.span());
         }
         if (node instanceof SourceNode.Mapping mapping) {
             boolean hasFixedKeys = schema.flatten(expected).stream()
@@ -33,7 +36,8 @@ public record ExtensionKeys(TopologySchema schema) {
             for (SourceNode.Entry entry : mapping.entries()) {
                 String key = entry.key().text();
                 if (!hasFixedKeys || !key.startsWith(PREFIX)) {
-                    entries.add(new SourceNode.Entry(entry.key(), removeFrom(entry.value(), schema.property(expected, key))));
+                    entries.add(new SourceNode.Entry(
+                            entry.key(), removeFrom(entry.value(), schema.property(expected, key))));
                 }
             }
             return new SourceNode.Mapping(entries, mapping.span());

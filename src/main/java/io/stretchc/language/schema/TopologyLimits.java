@@ -40,17 +40,24 @@ public final class TopologyLimits {
     }
 
     private void checkEntries(SourceNode node, Path path) {
-        if (node instanceof SourceNode.Mapping mapping && isWithin(MAX_ENTRIES, mapping.entries().size(), path)) {
-            mapping.entries().forEach(entry -> checkEntries(entry.value(), path.child(entry.key().text())));
+        if (node instanceof SourceNode.Mapping mapping
+                && isWithin(MAX_ENTRIES, mapping.entries().size(), path)) {
+            mapping.entries()
+                    .forEach(entry ->
+                            checkEntries(entry.value(), path.child(entry.key().text())));
         } else if (node instanceof SourceNode.Sequence list
-                && isWithin(MAX_ITEMS_BY_KEY.getOrDefault(path.segment(), MAX_ENTRIES), list.items().size(), path)) {
+                && isWithin(
+                        MAX_ITEMS_BY_KEY.getOrDefault(path.segment(), MAX_ENTRIES),
+                        list.items().size(),
+                        path)) {
             path.forEachItem(list.items(), this::checkEntries);
         }
     }
 
     private boolean isWithin(int limit, int count, Path path) {
         if (count > limit) {
-            diagnostics.add(Code.YM107, path, """
+            diagnostics.add(
+                    Code.YM107, path, """
                     `%s` has %s entries, but the limit is %s.
 
                     Check the program that generated this file, or split the cluster.""", path.segment(), Messages.formatNumber(count), Messages.formatNumber(limit));
@@ -59,16 +66,25 @@ public final class TopologyLimits {
     }
 
     private void checkServers(Topology topology) {
-        long count = topology.leafClusters().stream().mapToLong(leaf -> leaf.servers().size()).sum();
+        long count = topology.leafClusters().stream()
+                .mapToLong(leaf -> leaf.servers().size())
+                .sum();
         for (Site site : topology.sites()) {
             long generations = 1L + Math.max(0, site.replacements());
-            count += generations * site.servers().size() + site.arbiters().size() + site.standIns().size();
+            count += generations * site.servers().size()
+                    + site.arbiters().size()
+                    + site.standIns().size();
         }
         if (count > MAX_SERVERS) {
-            diagnostics.add(Code.YM107, Path.ROOT.child("sites"), """
+            diagnostics.add(
+                    Code.YM107,
+                    Path.ROOT.child("sites"),
+                    """
                     The topology has %s servers, including standby servers and leaf clusters, but the limit is %s.
 
-                    Declare fewer servers or `replacements`, or split the cluster.""", Messages.formatNumber(count), Messages.formatNumber(MAX_SERVERS));
+                    Declare fewer servers or `replacements`, or split the cluster.""",
+                    Messages.formatNumber(count),
+                    Messages.formatNumber(MAX_SERVERS));
         }
     }
 }

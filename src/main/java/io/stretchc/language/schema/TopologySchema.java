@@ -26,8 +26,17 @@ public final class TopologySchema {
     private static final int MAX_MATCHED_LENGTH = 512;
 
     /** Keywords that need no validator of their own. {@code patternProperties} shows editors the {@link ExtensionKeys}. */
-    private static final List<String> UNVALIDATED_KEYWORDS =
-            List.of("$schema", "$id", "title", "description", "default", "examples", "definitions", "then", "else", "patternProperties");
+    private static final List<String> UNVALIDATED_KEYWORDS = List.of(
+            "$schema",
+            "$id",
+            "title",
+            "description",
+            "default",
+            "examples",
+            "definitions",
+            "then",
+            "else",
+            "patternProperties");
 
     /** The keywords that the schema may use. Any other is rejected, so that a misspelt rule is not silently ignored. */
     private static final List<KeywordType> VALIDATED_KEYWORDS = List.of(

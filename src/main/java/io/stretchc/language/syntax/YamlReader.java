@@ -95,7 +95,9 @@ public final class YamlReader {
         var documents = new ArrayList<Node>();
         while (documents.size() < 2 && composer.checkNode()) {
             Node node = composer.getNode();
-            if (!(node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().isEmpty())) {
+            if (!(node instanceof ScalarNode scalar
+                    && scalar.isPlain()
+                    && scalar.getValue().isEmpty())) {
                 documents.add(node);
             }
         }

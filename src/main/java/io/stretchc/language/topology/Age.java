@@ -15,7 +15,8 @@ public record Age(BigDecimal nanoseconds) implements Comparable<Age> {
     /** nats-server holds a duration in 64 bits, which is about 292 years. */
     private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    private static final Pattern NUMBER_WITH_UNIT = Pattern.compile("(\\d{1,30}(?:\\.\\d{0,30})?|\\.\\d{1,30})(\\p{L}+)");
+    private static final Pattern NUMBER_WITH_UNIT =
+            Pattern.compile("(\\d{1,30}(?:\\.\\d{0,30})?|\\.\\d{1,30})(\\p{L}+)");
 
     /** Parses a duration of a topology; empty if it is invalid. As in the CLI, {@code -1} is zero, for no limit. */
     public static Optional<Age> parse(String text) {

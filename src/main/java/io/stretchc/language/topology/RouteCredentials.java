@@ -8,4 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeoutSeconds how long a server may take to authenticate; null for the default of nats-server
  */
-public record RouteCredentials(String user, Password.Environment password, @Nullable BigDecimal timeoutSeconds) {}
+public record RouteCredentials(
+        String user,
+        Password.Environment password,
+        @Nullable BigDecimal timeoutSeconds) {}

@@ -70,7 +70,8 @@ public sealed interface Setting {
         private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,63}");
 
         /** Blocks whose keys the user chooses, such as subjects or HTTP headers. */
-        private static final Set<String> BLOCKS_WITH_USER_KEYS = Set.of("mappings", "maps", "server_metadata", "headers");
+        private static final Set<String> BLOCKS_WITH_USER_KEYS =
+                Set.of("mappings", "maps", "server_metadata", "headers");
 
         /** Returns whether the name could be that of a setting, and so needs no quotes. */
         public boolean hasPlainName() {

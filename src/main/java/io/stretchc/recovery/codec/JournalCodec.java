@@ -98,7 +98,10 @@ public final class JournalCodec {
     }
 
     public Reading read(InputStream in) throws IOException {
-        var lines = new LineReader(new BoundedInput(in, FileLimits.MAX_BYTES, () -> new FormatException("it is beyond the limit of " + (FileLimits.MAX_BYTES >> 20) + " MB")));
+        var lines = new LineReader(new BoundedInput(
+                in,
+                FileLimits.MAX_BYTES,
+                () -> new FormatException("it is beyond the limit of " + (FileLimits.MAX_BYTES >> 20) + " MB")));
         var entries = new ArrayList<Entry>();
         int number = 1;
         String previousLine = "";

@@ -142,8 +142,7 @@ public final class PlanCodec {
 
     /** Does the same as {@link #read}, but throws instead of returning {@link Reading.Bad}. */
     Reading decode(InputStream in, int limit) throws IOException, InvalidPlanException {
-        var bounded = new BoundedInput(
-                in, limit - 1L, () -> new FormatException(FileLimits.describeExcess(limit)));
+        var bounded = new BoundedInput(in, limit - 1L, () -> new FormatException(FileLimits.describeExcess(limit)));
         var reader = new LineReader(bounded);
         var lines = new ArrayList<String>();
         MessageDigest bodyDigest = Sha256.newDigest();

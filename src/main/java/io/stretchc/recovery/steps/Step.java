@@ -40,7 +40,9 @@ public record Step(
     public Step {
         // Which changes of a stream have a command depends on the version of stretchc that made the plan.
         int count = byHand.commands().size();
-        if (action instanceof StreamAction.EditStream ? count > 1 : count != action.commands().size()) {
+        if (action instanceof StreamAction.EditStream
+                ? count > 1
+                : count != action.commands().size()) {
             throw new IllegalArgumentException("a step lacks the commands for doing it by hand");
         }
     }

@@ -65,7 +65,9 @@ class EncryptionChangesTest {
     }
 
     private static List<String> obstacles(String before, String after) {
-        return TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(topology(before), topology(after)), topology(after).backbone());
+        return TopologyComparison.findRolloutObstacles(
+                Diffs.comparison().servers(topology(before), topology(after)),
+                topology(after).backbone());
     }
 
     private static ResolvedTopology topology(String jetstream) {

@@ -36,24 +36,35 @@ class EquivalentSettingsTest {
     @Test
     void realChangeIsListedWithoutTheEquivalentOnes() {
         TopologyDiff diff = Diffs.of(
-                topology("extra: { write_deadline: 90s, ping_max: 3 }"), topology("extra: { write_deadline: 1m30s, ping_max: 4 }"), null);
+                topology("extra: { write_deadline: 90s, ping_max: 3 }"),
+                topology("extra: { write_deadline: 1m30s, ping_max: 4 }"),
+                null);
 
-        assertThat(diff.servers().get(0).settings()).extracting(setting -> setting.change().name()).containsExactly("ping_max");
+        assertThat(diff.servers().get(0).settings())
+                .extracting(setting -> setting.change().name())
+                .containsExactly("ping_max");
     }
 
     @Test
     void realChangeUnderASynonymIsListed() {
-        TopologyDiff diff = Diffs.of(topology("extra: { logfile: a.log }"), topology("extra: { logfile: b.log }"), null);
+        TopologyDiff diff =
+                Diffs.of(topology("extra: { logfile: a.log }"), topology("extra: { logfile: b.log }"), null);
 
-        assertThat(diff.servers().get(0).settings()).extracting(setting -> setting.change().name()).containsExactly("logfile");
+        assertThat(diff.servers().get(0).settings())
+                .extracting(setting -> setting.change().name())
+                .containsExactly("logfile");
     }
 
     @ParameterizedTest
     @CsvSource({"2.10.27, NONE", "2.12.15, RELOAD"})
     void planReloadsAnotherSpellingOnlyIfServersReportADigest(String version, ServerChange.Effect effect) {
-        ResolvedTopology before = Topologies.resolve(topology("extra: { write_deadline: 90s }").replace("2.10.27", version));
-        ResolvedTopology after = Topologies.resolve(topology("extra: { write_deadline: 1m30s }").replace("2.10.27", version));
+        ResolvedTopology before =
+                Topologies.resolve(topology("extra: { write_deadline: 90s }").replace("2.10.27", version));
+        ResolvedTopology after =
+                Topologies.resolve(topology("extra: { write_deadline: 1m30s }").replace("2.10.27", version));
 
-        assertThat(Diffs.comparison().servers(before, after)).extracting(ServerChange::effect).containsOnly(effect);
+        assertThat(Diffs.comparison().servers(before, after))
+                .extracting(ServerChange::effect)
+                .containsOnly(effect);
     }
 }

@@ -516,20 +516,27 @@ class TopologyComparisonTest {
     @ParameterizedTest
     @CsvSource({"full_mesh, 0", "seeds, 1"})
     void routeAuthorizationCanBeSwitchedOnlyWithAFullMesh(String mode, int obstacles) {
-        String yaml = Topologies.STRETCH.replace("  domain: hub\n", "  domain: hub\n  routes: { mode: " + mode + " }\n");
+        String yaml =
+                Topologies.STRETCH.replace("  domain: hub\n", "  domain: hub\n  routes: { mode: " + mode + " }\n");
         ResolvedTopology open = Topologies.resolve(yaml);
-        ResolvedTopology closed = Topologies.resolve(yaml.replace("routes: {", "routes: { authorization: { user: r, password: { env: P } },"));
+        ResolvedTopology closed = Topologies.resolve(
+                yaml.replace("routes: {", "routes: { authorization: { user: r, password: { env: P } },"));
 
-        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(open, closed), closed.backbone())).hasSize(obstacles);
-        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(closed, open), open.backbone())).hasSize(obstacles);
+        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(open, closed), closed.backbone()))
+                .hasSize(obstacles);
+        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(closed, open), open.backbone()))
+                .hasSize(obstacles);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 0", "6, 1"})
     void newValueOfTheRoutePasswordCannotBeRolledOutToAllServers(int servers, int obstacles) {
         ClusterModel cluster = Topologies.resolve(Topologies.STRETCH.replace(
-                "  domain: hub\n", "  domain: hub\n  routes: { authorization: { user: r, password: { env: P } } }\n")).backbone();
-        var secret = ServerChange.ClassifiedChange.ofSecret(SettingChange.nameOfVariable("P"), /* needsRestart= */ true);
+                        "  domain: hub\n",
+                        "  domain: hub\n  routes: { authorization: { user: r, password: { env: P } } }\n"))
+                .backbone();
+        var secret =
+                ServerChange.ClassifiedChange.ofSecret(SettingChange.nameOfVariable("P"), /* needsRestart= */ true);
         List<ServerChange> changes = cluster.servers().stream()
                 .limit(servers)
                 .map(server -> ServerChange.ofSettings(server.name(), cluster.name(), List.of(secret), List.of()))

@@ -46,7 +46,8 @@ class ExposureRulesTest {
             host: 127.0.0.1                   | ''                  | { user: u, password: { env: P } } | ''
             """)
     void passwordsAreReportedIfAListenerOnTheNetworkHasNoTls(String defaults, String tls, String user, String code) {
-        assertThat(findings("", defaults, "cluster: { FILES, ca_file: ca }" + tls, user)).isEqualTo(code);
+        assertThat(findings("", defaults, "cluster: { FILES, ca_file: ca }" + tls, user))
+                .isEqualTo(code);
     }
 
     private static String findings(String routes, String defaults, String tls, String user) {

@@ -65,13 +65,14 @@ class ExtraValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "accounts: [{ name: A, extra: { limits: { max_connections: many } } }]",
-        "accounts: [{ name: A, extra: { jetstream: { max_bytes_required: 1 } } }]",
-        "accounts: [{ name: A, users: [{ user: u, extra: { allowed_connection_types: [HTTP] } }] }]",
-        "tls: { client: { cert_file: c, key_file: k, extra: { verify_cert_and_check_known_urls: true } } }",
-        "tls: { client: { cert_file: c, key_file: k, extra: { min_version: 1.3 } } }"
-    })
+    @ValueSource(
+            strings = {
+                "accounts: [{ name: A, extra: { limits: { max_connections: many } } }]",
+                "accounts: [{ name: A, extra: { jetstream: { max_bytes_required: 1 } } }]",
+                "accounts: [{ name: A, users: [{ user: u, extra: { allowed_connection_types: [HTTP] } }] }]",
+                "tls: { client: { cert_file: c, key_file: k, extra: { verify_cert_and_check_known_urls: true } } }",
+                "tls: { client: { cert_file: c, key_file: k, extra: { min_version: 1.3 } } }"
+            })
     void extraValuesOfAccountsUsersAndTlsAreChecked(String yaml) {
         assertThat(Topologies.codes(TOPOLOGY.formatted("") + yaml)).containsOnlyOnce(Code.TP109);
     }
@@ -86,10 +87,13 @@ class ExtraValuesTest {
 
     @Test
     void numberOfSecondsIsCompiledWithItsUnitWhereTheVersionAcceptsOne() {
-        String yaml = TOPOLOGY.formatted("ping_interval: 20, leafnodes: { reconnect: 3, remotes: [{ url: 'nats://h:1' }] }");
+        String yaml =
+                TOPOLOGY.formatted("ping_interval: 20, leafnodes: { reconnect: 3, remotes: [{ url: 'nats://h:1' }] }");
 
-        assertThat(Topologies.compile(yaml).get("C/servers/a1.conf")).contains("ping_interval: \"20s\"\n", "reconnect: \"3s\"\n");
-        assertThat(Topologies.compile(yaml.replace("2.12.15", "2.9.25")).get("C/servers/a1.conf")).contains("reconnect: 3\n");
+        assertThat(Topologies.compile(yaml).get("C/servers/a1.conf"))
+                .contains("ping_interval: \"20s\"\n", "reconnect: \"3s\"\n");
+        assertThat(Topologies.compile(yaml.replace("2.12.15", "2.9.25")).get("C/servers/a1.conf"))
+                .contains("reconnect: 3\n");
     }
 
     @ParameterizedTest
@@ -110,8 +114,10 @@ class ExtraValuesTest {
             leafnodes: { remotes: [{ url: 'nats://h', account: $G }] }  | false
             """)
     void extraSettingThatConflictsWithTheRestOfTheTopologyIsAnError(String extra, boolean isRefused) {
-        String accounts = "accounts: [{ name: APP, users: [{ user: app }] }, { name: PLAIN, jetstream: { enabled: false } }]";
+        String accounts =
+                "accounts: [{ name: APP, users: [{ user: app }] }, { name: PLAIN, jetstream: { enabled: false } }]";
 
-        assertThat(Topologies.check(TOPOLOGY.formatted(extra) + accounts, Code.TP109)).hasSize(isRefused ? 1 : 0);
+        assertThat(Topologies.check(TOPOLOGY.formatted(extra) + accounts, Code.TP109))
+                .hasSize(isRefused ? 1 : 0);
     }
 }

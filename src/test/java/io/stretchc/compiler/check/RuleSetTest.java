@@ -33,7 +33,8 @@ class RuleSetTest {
                 "  - { code: QM101, reason: Two sites of three. }\n",
                 "  - code: QM101\n    reason: |\n      Two sites of three.\n      A third is planned.\n");
 
-        assertThat(check(yaml).diagnostics()).isEqualTo(check(Topologies.STRETCH).diagnostics());
+        assertThat(check(yaml).diagnostics())
+                .isEqualTo(check(Topologies.STRETCH).diagnostics());
     }
 
     @ParameterizedTest

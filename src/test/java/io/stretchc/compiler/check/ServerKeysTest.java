@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The keys for certificates, limits and route authorization. */
 class ServerKeysTest {
     private static final String CREDENTIALS = "{ user: route, password: { env: ROUTE_PASSWORD }, timeout: 0.5 }";
-    private static final String CERTS = "certs: [{ cert_file: '{server}.crt', key_file: a.key }, { cert_file: b.crt, key_file: b.key }]";
+    private static final String CERTS =
+            "certs: [{ cert_file: '{server}.crt', key_file: a.key }, { cert_file: b.crt, key_file: b.key }]";
 
     private static String topology(String cluster, String rest) {
         return """
@@ -25,13 +26,16 @@ class ServerKeysTest {
     }
 
     private static List<Code> errors(String yaml) {
-        return Topologies.codes(yaml).stream().filter(code -> code.severity() == Severity.ERROR).toList();
+        return Topologies.codes(yaml).stream()
+                .filter(code -> code.severity() == Severity.ERROR)
+                .toList();
     }
 
     @Test
     void routeAuthorizationCompilesToTheSameFilesAsItsExtraSetting() {
         String byKey = topology("server_version: 2.12.15, routes: { authorization: " + CREDENTIALS + " }", "");
-        String byExtra = topology("server_version: 2.12.15", "defaults: { extra: { cluster: { authorization: " + CREDENTIALS + " } } }");
+        String byExtra = topology(
+                "server_version: 2.12.15", "defaults: { extra: { cluster: { authorization: " + CREDENTIALS + " } } }");
 
         assertThat(errors(byKey)).isEmpty();
         assertThat(errors(byExtra)).isEmpty();
@@ -51,7 +55,8 @@ class ServerKeysTest {
 
     @Test
     void plaintextRoutePasswordIsRefusedAndNotShown() {
-        String yaml = topology("server_version: 2.12.15, routes: { authorization: { user: r, password: hunter2 } }", "");
+        String yaml =
+                topology("server_version: 2.12.15, routes: { authorization: { user: r, password: hunter2 } }", "");
 
         assertThat(errors(yaml)).containsExactly(Code.AC105);
         assertThat(Topologies.check(yaml).toString()).doesNotContain("hunter2");
@@ -62,7 +67,8 @@ class ServerKeysTest {
         String yaml = topology("server_version: 2.10.8", "tls: { client: { " + CERTS + " } }");
 
         assertThat(errors(yaml)).isEmpty();
-        assertThat(Topologies.compile(yaml).get("C/servers/a1.conf")).containsSubsequence("certs: [", "a1.crt", "b.crt");
+        assertThat(Topologies.compile(yaml).get("C/servers/a1.conf"))
+                .containsSubsequence("certs: [", "a1.crt", "b.crt");
     }
 
     @Test
@@ -78,7 +84,8 @@ class ServerKeysTest {
     @ParameterizedTest
     @CsvSource({"2.12.4, -1, false", "2.12.5, -1, true", "2.15.4, 0, true", "2.15.4, 1, false"})
     void connectionLimitBelowOneIsReportedWhereItRejectsClients(String version, int limit, boolean isReported) {
-        String yaml = topology("server_version: " + version, "defaults: { limits: { max_connections: " + limit + " } }");
+        String yaml =
+                topology("server_version: " + version, "defaults: { limits: { max_connections: " + limit + " } }");
 
         assertThat(errors(yaml)).isEmpty();
         assertThat(Topologies.codes(yaml).contains(Code.TP117)).isEqualTo(isReported);
@@ -86,7 +93,9 @@ class ServerKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"max_pending: -1 | TP115", "max_payload: 2GB, max_pending: 8GB | TP109"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"max_pending: -1 | TP115", "max_payload: 2GB, max_pending: 8GB | TP109"})
     void limitThatKeepsAServerFromRunningIsAnError(String limits, Code code) {
         assertThat(errors(topology("server_version: 2.12.15", "defaults: { limits: { " + limits + " } }")))
                 .containsExactly(code);

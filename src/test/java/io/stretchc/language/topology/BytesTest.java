@@ -46,8 +46,8 @@ class BytesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", "GB", "1iB", "1i", "1KBB", "1 ", " 1", "1  GB", "1.5GB", "-2", "-1K", "1P", "0x10", "1e3",
-                "+1", "1_000", "١"
+                "", "GB", "1iB", "1i", "1KBB", "1 ", " 1", "1  GB", "1.5GB", "-2", "-1K", "1P", "0x10", "1e3", "+1",
+                "1_000", "١"
             })
     void malformedSizeIsRejected(String text) {
         assertThat(Bytes.parse(text)).isEmpty();

@@ -196,11 +196,16 @@ final class SnapshotPreconditions {
                 Remove the setting from the topology until all servers are upgraded.""", model.name(), version.orElseThrow(), unknown));
             }
             if (version.filter(model::rejectsAllClientsOn).isPresent()) {
-                return List.of(Refusal.of(Reason.VERSIONS, """
+                return List.of(Refusal.of(
+                        Reason.VERSIONS,
+                        """
                 Server `%s` would reject every client, including stretchc. On nats-server %s, that is the meaning of
                 `max_connections: %s`.
 
-                For no limit, set `max_connections: 2147483647`.""", model.name(), version.orElseThrow(), model.limits().maxConnections()));
+                For no limit, set `max_connections: 2147483647`.""",
+                        model.name(),
+                        version.orElseThrow(),
+                        model.limits().maxConnections()));
             }
         }
         return List.of();
