@@ -348,10 +348,10 @@ final class LabIT {
         Files.writeString(
                 topology,
                 Files.readString(Path.of(STRETCH))
-                        .replace("  http_base_path: /nats/dashboard", "  extra: { max_control_line: 9999999999 }"));
+                        .replace("  http_base_path: /nats/dashboard", "  extra: { ocsp_cache: { type: unknown } }"));
         CommandRun up = lab("up", topology.toString(), "--ports", "19200");
         assertThat(up.code()).isEqualTo(6);
-        assertThat(up.err()).contains("max_control_line");
+        assertThat(up.err()).contains("OCSP peer cache");
         assertThat(lab("down").code()).isZero();
     }
 }

@@ -131,14 +131,14 @@ record ExtraConflictRules(Access access, ServerModel server) {
             conflicts.add(
                     new Conflict("authorization", "has a user or token besides the users of the accounts", remedy));
         }
+        if (hasUsers && hasSingleUser(extra.block("websocket").block("authorization"))) {
+            conflicts.add(new Conflict(
+                    "websocket.authorization", "has a user or token besides the users of the accounts", remedy));
+        }
         for (String listener : List.of("websocket", "mqtt")) {
             Setting.Block block = extra.block(listener);
             if (!server.ports().byPurpose().containsKey(listener) && !hasAny(block, "port", "listen")) {
                 continue; // nats-server ignores the settings of a listener that is off
-            }
-            if (hasUsers && hasSingleUser(block.block("authorization"))) {
-                conflicts.add(new Conflict(
-                        listener + ".authorization", "has a user or token besides the users of the accounts", remedy));
             }
             if (extra.block("authorization").get("users") == null) {
                 texts(block.get("no_auth_user")).stream()
