@@ -12,13 +12,11 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -206,7 +204,7 @@ final class ChangeWarnings {
 
     /** Warns if all hosts get a new value for the route password. On some only, that repairs a server's copy of it. */
     static Optional<Warning> routePasswordWarning(List<ServerChange> servers, ClusterModel cluster) {
-        Set<ServerName> affected = new HashSet<>();
+        var affected = new TreeSet<ServerName>();
         for (ServerChange server : servers) {
             cluster.server(server.name())
                     .flatMap(RouteAuthorization::findPasswordVariable)

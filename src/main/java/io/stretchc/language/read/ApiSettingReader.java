@@ -65,7 +65,7 @@ final class ApiSettingReader {
             case SIZE -> Optional.ofNullable(fields.getBytes(key)).map(size -> LongNode.valueOf(size.count()));
             case DURATION -> Optional.ofNullable(fields.getDuration(key)).flatMap(ApiSettingReader::toNanoseconds);
             case TEXTS -> toArray(fields.getStrings(key).stream().map(JSON::textNode));
-            case DURATIONS -> toArray(fields.getStrings(key).stream().flatMap(text -> toNanoseconds(text).stream()));
+            case DURATIONS -> toArray(fields.getDurations(key).stream().flatMap(text -> toNanoseconds(text).stream()));
             case MAP -> Optional.of(toObject(fields.getStringMap(key)));
             case BLOCK -> Optional.ofNullable(fields.getObject(key, block -> readBlock(block, setting.fields())));
             case BLOCKS -> toArray(fields.getObjects(key, block -> readBlock(block, setting.fields())).stream());

@@ -129,6 +129,13 @@ record Fields(@Nullable SourceNode node) {
         return getString(key) == null ? null : numberText(key);
     }
 
+    /** Returns the texts of a list of durations, as {@link #getDuration} does. */
+    List<String> getDurations(String key) {
+        return items(key).stream()
+                .map(item -> item instanceof Scalar scalar && scalar.isWithinLengthLimit() ? scalar.numberText() : "")
+                .toList();
+    }
+
     /** Reads a number that need not be whole. */
     @Nullable
     BigDecimal getDecimal(String key) {
