@@ -118,14 +118,12 @@ public final class SnapshotConsistency {
         }
     }
 
-    /** A replica can have fewer messages than sequences, because of deletions and unused sequences, but never more. */
+    /** The count of messages is not compared with the sequences: 2.10 can report a mirror with more messages than that. */
     private static boolean isPlausible(StreamState.Replica replica) {
-        long sequences = replica.lastSequence() - replica.firstSequence() + 1;
         return replica.messages() >= 0
                 && replica.bytes() >= 0
                 && replica.firstSequence() >= 0
-                && replica.lastSequence() >= 0
-                && replica.messages() <= sequences;
+                && replica.lastSequence() >= 0;
     }
 
     private void checkMembers(List<Member> members, @Nullable ServerName leader, String group) {

@@ -10,6 +10,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Snapshots;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.StreamState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,6 +52,20 @@ final class SnapshotCodecTest {
         assertThat(read(text)).isEqualTo(new Reading.Good(snapshot, codec.fingerprint(snapshot)));
         assertThat(text(snapshot)).isEqualTo(text).contains("\"fingerprint\":\"" + codec.fingerprint(snapshot) + "\"");
         assertThat(text.lines().count()).as("a line per entry").isEqualTo(14 + 6 + 5 + 2);
+    }
+
+    /** nats-server 2.10.27 reported these figures for a mirror after a failover. */
+    @Test
+    void replicaWithMoreMessagesThanSequencesIsRead() throws Exception {
+        ClusterSnapshot sample = sampleSnapshot();
+        StreamState stream = sample.streams().get(0);
+        var replica = new StreamState.Replica(stream.now().leader(), 6, 294, 1, 2);
+        StreamState mirror = stream.with(
+                stream.members(), stream.consumers(), new StreamState.Now(replica.server(), List.of(replica)));
+        var snapshot = new ClusterSnapshot(
+                sample.cluster(), sample.domain(), sample.servers(), sample.meta(), List.of(mirror), List.of());
+
+        assertThat(read(text(snapshot))).isEqualTo(new Reading.Good(snapshot, codec.fingerprint(snapshot)));
     }
 
     @Test
