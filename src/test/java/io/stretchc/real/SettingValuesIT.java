@@ -41,7 +41,7 @@ final class SettingValuesIT {
     /** Settings of which {@code -t} accepts more: the server checks them only when it starts, or ignores a wrong value. */
     private static final Pattern NOT_CHECKED_BY_TEST_MODE = Pattern.compile(
             "(cluster|leafnodes|remote).compression|compression.mode|jetstream.extension_hint|websocket.allowed_origins"
-                    + "|.*authorization.timeout|remote.jetstream_cluster_migrate|tls.ca_certs_match");
+                    + "|.*authorization.timeout|remote.jetstream_cluster_migrate|tls.ca_certs_match|mqtt.consumer_replicas");
 
     /** An incomplete configuration fails as well, but only a wrong value is reported with its line or in these words. */
     private static final Pattern WRONG_VALUE =
@@ -83,7 +83,6 @@ final class SettingValuesIT {
         ProcessResult check =
                 ProcessRunner.run(Duration.ofMinutes(1), Binaries.of(version).toString(), "-t", "-c", file.toString());
         return !check.isSuccess()
-                && WRONG_VALUE.matcher(check.err()).find()
-                && !WARNING.matcher(check.err()).find();
+                && check.err().lines().anyMatch(line -> WRONG_VALUE.matcher(line).find() && !WARNING.matcher(line).find());
     }
 }
