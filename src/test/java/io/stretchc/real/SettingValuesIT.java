@@ -83,6 +83,9 @@ final class SettingValuesIT {
         ProcessResult check =
                 ProcessRunner.run(Duration.ofMinutes(1), Binaries.of(version).toString(), "-t", "-c", file.toString());
         return !check.isSuccess()
-                && check.err().lines().anyMatch(line -> WRONG_VALUE.matcher(line).find() && !WARNING.matcher(line).find());
+                && check.err()
+                        .lines()
+                        .anyMatch(line -> WRONG_VALUE.matcher(line).find()
+                                && !WARNING.matcher(line).find());
     }
 }

@@ -84,8 +84,9 @@ public final class SettingChanges {
     /** Returns a test for whether a change is of one of these settings, of a part of one, or of a block around one. */
     private static Predicate<SettingChange> overlapsAnyOf(List<SettingChange> changes) {
         Set<String> names = changes.stream().map(SettingChange::name).collect(Collectors.toCollection(TreeSet::new));
-        Set<String> blocks =
-                names.stream().flatMap(SettingChanges::withEnclosingBlocks).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> blocks = names.stream()
+                .flatMap(SettingChanges::withEnclosingBlocks)
+                .collect(Collectors.toCollection(TreeSet::new));
         return change -> blocks.contains(change.name())
                 || withEnclosingBlocks(change.name()).anyMatch(names::contains);
     }
