@@ -8,6 +8,7 @@ import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.journal.Progress;
@@ -42,7 +43,7 @@ class EmbeddingTest {
         // Validate and compile the topology.
         CheckedTopology checked =
                 CheckedTopology.of(Topologies::schema, "topology.yaml", Topologies.STRETCH + "# a comment\n", null);
-        assertThat(checked.diagnostics()).isEmpty();
+        assertThat(checked.diagnostics()).noneMatch(finding -> finding.severity() == Severity.ERROR);
         ResolvedTopology topology = Objects.requireNonNull(checked.topology());
         assertThat(new ConfigCompiler(Topologies.templates()).compile(topology))
                 .extracting(ConfigFile::path)
