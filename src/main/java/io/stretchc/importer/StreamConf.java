@@ -1,9 +1,9 @@
 package io.stretchc.importer;
 
-import io.stretchc.compiler.compile.ConsumerLimits;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.compile.ConsumerDefaults;
+import io.stretchc.compiler.compile.ConsumerLimits;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.StreamEdit;

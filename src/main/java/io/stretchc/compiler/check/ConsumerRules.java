@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.language.jetstream.WorkQueueFilters;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.ConsumerLimits;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -11,6 +10,7 @@ import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.SettingConstraint;
 import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.jetstream.WorkQueueFilters;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
@@ -19,7 +19,6 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Checks for settings of consumers that nats-server rejects or overrides, by themselves or on their stream. */
 final class ConsumerRules implements Rule {
@@ -149,7 +148,6 @@ final class ConsumerRules implements Rule {
                                 "a work queue delivers each message to one consumer, and `%s` gets some of the same",
                                 other),
                         "Give the consumers filters that do not overlap."));
-        
     }
 
     private static void checkCount(StreamSpec stream, Path path, Diagnostics diagnostics) {

@@ -1,9 +1,9 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.language.jetstream.SubjectTrie;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.jetstream.SubjectTrie;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.AccountName;
@@ -152,4 +152,3 @@ final class SubjectRules implements Rule {
     Separate tokens with dots, without spaces. `*` must be a complete token, and `>` the last one.%s""", subject, hint);
     }
 }
-

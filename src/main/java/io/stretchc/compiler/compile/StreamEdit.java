@@ -96,7 +96,8 @@ public final class StreamEdit {
         StreamSettings declaration = declaration(spec);
         SortedSet<String> settings = SettingTargets.optionalSettings(
                 SettingTable.STREAM, spec.config().settings(), declaration);
-        Stream.of(SUBJECTS, DUPLICATE_WINDOW).filter(declaration::has).forEach(settings::add);
+        settings.addAll(
+                Stream.of(SUBJECTS, DUPLICATE_WINDOW).filter(declaration::has).toList());
         Stream.concat(declaration.sourceSettings().stream(), Stream.of(StreamRequest.MIRROR))
                 .forEach(origin -> SettingTable.ORIGIN.namesResetIfDropped().stream()
                         .filter(field -> declaration.get(origin).findValue(field) != null)

@@ -1,6 +1,5 @@
 package io.stretchc.drill.report;
 
-import io.stretchc.release.ServerFact;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -8,6 +7,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.drill.random.TenantStream;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.release.Quorum;
+import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,7 +50,8 @@ public enum UnavailabilityCause {
         long runningMembers = state.members().stream()
                 .filter(member -> member.isAnyOf(running))
                 .count();
-        if (runningMembers < Quorum.of(Math.max(1, state.members().size())) || isLastPeerWithoutQuorum(state, snapshot)) {
+        if (runningMembers < Quorum.of(Math.max(1, state.members().size()))
+                || isLastPeerWithoutQuorum(state, snapshot)) {
             return Optional.of(stream.tenant().managed() ? NO_QUORUM : NO_QUORUM_WITHOUT_CREDENTIALS);
         }
         return state.now().leader() == null ? Optional.of(NO_LEADER) : Optional.empty();
@@ -61,6 +62,8 @@ public enum UnavailabilityCause {
         return stream.now().leader() == null
                 && stream.members().size() == 1
                 && stream.config().replicas() > 1
-                && snapshot.oldestVersion().filter(ServerFact.REMOVED_SERVER_ALWAYS_DROPPED::isTrueFor).isEmpty();
+                && snapshot.oldestVersion()
+                        .filter(ServerFact.REMOVED_SERVER_ALWAYS_DROPPED::isTrueFor)
+                        .isEmpty();
     }
 }

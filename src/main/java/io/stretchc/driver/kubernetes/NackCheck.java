@@ -79,8 +79,7 @@ record NackCheck(Kubectl kubectl) {
             default -> spec.path("name").asText();
         };
         return stream.equals(Objects.requireNonNull(action.stream()).name())
-                && (removesStream(action)
-                        || !spec.path("preventUpdate").asBoolean());
+                && (removesStream(action) || !spec.path("preventUpdate").asBoolean());
     }
 
     private static boolean isWritingController(JsonNode deployment) {

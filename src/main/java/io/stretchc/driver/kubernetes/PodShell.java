@@ -36,8 +36,7 @@ record PodShell(Kubectl kubectl, String pod) {
                 store=%s
                 [ -e "$store" ] || exit 0
                 cd "$store" || exit
-                [ ! -e jetstream ] || ls -A jetstream""".formatted(ShellWord.quote(store)), Kubectl.READ_TIMEOUT)
-                .isBlank();
+                [ ! -e jetstream ] || ls -A jetstream""".formatted(ShellWord.quote(store)), Kubectl.READ_TIMEOUT).isBlank();
     }
 
     /** Returns whether the container has started nats-server, instead of waiting for its file. */

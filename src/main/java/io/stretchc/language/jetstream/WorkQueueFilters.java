@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-
 /** The filters of the consumers of a work queue, which delivers each message to only one of them. */
 public final class WorkQueueFilters {
     private final SubjectTrie<String> claimed = new SubjectTrie<>();
@@ -18,7 +17,9 @@ public final class WorkQueueFilters {
     @CanIgnoreReturnValue
     public Optional<String> add(String consumer, List<String> filters) {
         List<String> subjects = filters.isEmpty() ? List.of(">") : filters;
-        Optional<String> other = subjects.stream().flatMap(subject -> Stream.ofNullable(claimed.findOverlap(subject))).findFirst();
+        Optional<String> other = subjects.stream()
+                .flatMap(subject -> Stream.ofNullable(claimed.findOverlap(subject)))
+                .findFirst();
         subjects.forEach(subject -> claimed.add(subject, consumer));
         return other;
     }

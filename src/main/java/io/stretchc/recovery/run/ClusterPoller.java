@@ -23,8 +23,6 @@ final class ClusterPoller {
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(300);
 
-    
-
     private final ApplySession session;
     private final ElapsedTimer sinceSnapshot;
     private final ElapsedTimer sinceActivity;

@@ -295,8 +295,9 @@ public final class Engine {
     private List<StepChain> advanceChains(ChainQueue waiting, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
         List<StepChain> alreadyRunning = List.copyOf(running);
-        boolean mustWait =
-                !running.isEmpty() && !waiting.isEmpty() && poller.exceedsMetaBacklog(waiting.maxMetaBacklog(snapshot), snapshot);
+        boolean mustWait = !running.isEmpty()
+                && !waiting.isEmpty()
+                && poller.exceedsMetaBacklog(waiting.maxMetaBacklog(snapshot), snapshot);
         var advanced = new ArrayList<StepChain>(mustWait ? List.of() : startChains(waiting, snapshot));
         for (StepChain chain : alreadyRunning) {
             if (advance(chain, snapshot)) {

@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -59,7 +60,8 @@ final class SnapshotCodecTest {
     void replicaWithMoreMessagesThanSequencesIsRead() throws Exception {
         ClusterSnapshot sample = sampleSnapshot();
         StreamState stream = sample.streams().get(0);
-        var replica = new StreamState.Replica(stream.now().leader(), 6, 294, 1, 2);
+        var replica =
+                new StreamState.Replica(Objects.requireNonNull(stream.now().leader()), 6, 294, 1, 2);
         StreamState mirror = stream.with(
                 stream.members(), stream.consumers(), new StreamState.Now(replica.server(), List.of(replica)));
         var snapshot = new ClusterSnapshot(

@@ -94,4 +94,3 @@ class SubjectTriePropertyTest {
         return words.stream().map(w -> w.split("\\.")).toList();
     }
 }
-

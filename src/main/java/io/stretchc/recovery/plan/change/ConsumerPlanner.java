@@ -1,16 +1,14 @@
 package io.stretchc.recovery.plan.change;
 
-import java.util.ArrayList;
-import io.stretchc.language.topology.ConsumerSpec;
-import java.util.stream.Stream;
-import io.stretchc.compiler.compile.StreamSettings;
-import io.stretchc.language.jetstream.WorkQueueFilters;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.WorkQueueFilters;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerDifference;
@@ -23,11 +21,13 @@ import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans the steps that give an existing stream its declared consumers. Deletions come first and creations last, because
@@ -72,7 +72,9 @@ final class ConsumerPlanner {
     }
 
     private long count(ConsumerDifference.Kind kind) {
-        return differences.stream().filter(difference -> difference.kind() == kind).count();
+        return differences.stream()
+                .filter(difference -> difference.kind() == kind)
+                .count();
     }
 
     private Stream<Refusal> refuseOverlappingFilters() {
@@ -82,12 +84,14 @@ final class ConsumerPlanner {
         var filters = new WorkQueueFilters();
         stream.state().consumers().stream()
                 .filter(consumer -> spec.consumer(consumer.name()).isEmpty() && !consumer.isListedOnly())
-                .forEach(consumer -> filters.add(consumer.name(), ConsumerSpec.filtersOf(new StreamSettings(consumer.json())::get)));
+                .forEach(consumer ->
+                        filters.add(consumer.name(), ConsumerSpec.filtersOf(new StreamSettings(consumer.json())::get)));
         var refusals = new ArrayList<Refusal>();
         for (ConsumerDifference difference : differences) {
             if (difference.kind() != ConsumerDifference.Kind.DELETE) {
                 filters.add(difference.name(), difference.declared().filters())
-                        .ifPresent(other -> refusals.add(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                        .ifPresent(other -> refusals.add(Refusal.of(
+                                Refusal.Reason.UNSUPPORTED_CHANGE, """
                                 Work queue `%s` would reject consumer `%s`: the undeclared consumer `%s` gets some of the same messages.
 
                                 Change its filter, or declare the other consumer absent.""", stream.id(), difference.name(), other)));
@@ -157,7 +161,8 @@ final class ConsumerPlanner {
                 .map(StreamSettingChange::setting)
                 .toList();
         String reason = Messages.format(
-                        "nats-server cannot update %s, so the consumer is deleted and created again.", immutable) + " " + describePosition(difference) + " "
+                        "nats-server cannot update %s, so the consumer is deleted and created again.", immutable)
+                + " " + describePosition(difference) + " "
                 + describeNewStart(difference.declared().settings());
         steps.consumers()
                 .recreate(stream.id(), stateOf(difference), difference.changes())

@@ -111,20 +111,25 @@ class ConsumerPlanTest {
         assertThat(result("max_consumers: 1, consumers: [{ name: next }]")).isInstanceOf(PlanResult.Refused.class);
 
         world.stream("foo").retention = "workqueue";
-        assertThat(result("retention: workqueue, consumers: [{ name: next, filter_subject: foo.a }]")).isInstanceOf(PlanResult.Refused.class);
-        assertThat(result("retention: workqueue, consumers: [{ name: next }, { name: dur, state: absent }]")).isInstanceOf(PlanResult.Planned.class);
+        assertThat(result("retention: workqueue, consumers: [{ name: next, filter_subject: foo.a }]"))
+                .isInstanceOf(PlanResult.Refused.class);
+        assertThat(result("retention: workqueue, consumers: [{ name: next }, { name: dur, state: absent }]"))
+                .isInstanceOf(PlanResult.Planned.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.3"})
     void aFailoverThatRecreatesAStreamCreatesItsConsumers(String version) {
         World lost = LostSite.of(version).without("foo");
-        ResolvedTopology topology = Topologies.resolve(LostSite.TEXT.replace(DECLARED, DECLARED + ", consumers: [{ name: dur }]"));
+        ResolvedTopology topology =
+                Topologies.resolve(LostSite.TEXT.replace(DECLARED, DECLARED + ", consumers: [{ name: dur }]"));
 
         Plan plan = LostSite.planned(LostSite.result(lost, topology, new Scenario.Recover(new SiteName("us")), null));
 
         assertThat(LostSite.ids(plan)).containsSequence("recreate-APP-foo", "create-consumer-APP-foo-dur");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(lost.snapshot(), topology), plan).violations()).isEmpty();
+        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(lost.snapshot(), topology), plan)
+                        .violations())
+                .isEmpty();
     }
 
     @Test
