@@ -83,15 +83,15 @@ class LargeFileTest {
     void aPlanOrSnapshotOverTheLimitIsRefusedWithoutBeingRead() throws IOException {
         Path file = directory.resolve("large");
         try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {
-            sparse.setLength(FileLimits.MAX_BYTES + 1L);
+            sparse.setLength(FileLimits.MAX_SNAPSHOT_BYTES + 1);
         }
 
-        for (Invocation run : List.of(
-                Invocation.of("show", file.toString()),
-                Invocation.of("status", "topologies/stretch.yaml", "--snapshot", file.toString()))) {
-            assertThat(run.exit()).isEqualTo(1);
-            assertThat(run.err()).contains("limit of 512 MB");
-        }
+        var plan = Invocation.of("show", file.toString());
+        var snapshot = Invocation.of("status", "topologies/stretch.yaml", "--snapshot", file.toString());
+
+        assertThat(List.of(plan.exit(), snapshot.exit())).containsOnly(1);
+        assertThat(plan.err()).contains("limit of 512 MB");
+        assertThat(snapshot.err()).contains("limit of 2,048 MB");
     }
 
     @Test

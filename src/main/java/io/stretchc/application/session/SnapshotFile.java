@@ -66,8 +66,8 @@ public final class SnapshotFile {
     /** Reads a snapshot and its fingerprint. An unusable file ends the command. */
     public static SnapshotCodec.Reading.Good readWithFingerprint(String name, Console console) {
         try (InputStream in =
-                name.equals("-") ? console.in() : InputFile.open(InputFile.path(name), FileLimits.MAX_BYTES)) {
-            SnapshotCodec.Reading reading = new SnapshotCodec().read(in, FileLimits.MAX_BYTES);
+                name.equals("-") ? console.in() : InputFile.open(InputFile.path(name), FileLimits.MAX_SNAPSHOT_BYTES)) {
+            SnapshotCodec.Reading reading = new SnapshotCodec().read(in, FileLimits.MAX_SNAPSHOT_BYTES);
             if (reading instanceof SnapshotCodec.Reading.Good good) {
                 return good;
             }

@@ -1,5 +1,6 @@
 package io.stretchc.platform.system;
 
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -51,9 +52,10 @@ public final class InputFile {
      *
      * @param maxBytes in bytes; a multiple of one megabyte
      */
-    public static InputStream open(Path file, int maxBytes) throws UnreadableException {
+    public static InputStream open(Path file, long maxBytes) throws UnreadableException {
         if (file.toFile().length() > maxBytes) {
-            throw new UnreadableException("it is larger than the limit of " + (maxBytes >> 20) + " MB");
+            throw new UnreadableException(
+                    "it is larger than the limit of " + Messages.formatNumber(maxBytes >> 20) + " MB");
         }
         return open(file);
     }
