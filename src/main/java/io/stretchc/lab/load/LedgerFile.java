@@ -6,15 +6,13 @@ import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerSink;
 import io.stretchc.platform.system.OwnerOnly;
 import java.io.BufferedWriter;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Set;
 
 /**
  * Writes a ledger to a file that only its owner can read. Output is buffered: the load flushes it every second, and
@@ -22,22 +20,23 @@ import java.util.Set;
  */
 public final class LedgerFile implements LedgerSink, AutoCloseable {
     private final Path file;
-    private final FileChannel channel;
+
+    /** Not a channel, which would close when the end of the load interrupts a thread that is writing. */
+    private final FileOutputStream stream;
+
     private final PrintWriter out;
     private final LedgerCodec codec = new LedgerCodec();
 
-    private LedgerFile(Path file, FileChannel channel) {
+    private LedgerFile(Path file, FileOutputStream stream) {
         this.file = file;
-        this.channel = channel;
-        this.out = new PrintWriter(new BufferedWriter(Channels.newWriter(channel, StandardCharsets.UTF_8), 1 << 16));
+        this.stream = stream;
+        this.out = new PrintWriter(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), 1 << 16));
     }
 
     /** Creates the file, which must not exist yet: a ledger describes one run. */
     public static LedgerFile create(Path file) throws IOException {
-        return new LedgerFile(
-                file,
-                FileChannel.open(
-                        file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OwnerOnly.file()));
+        Files.createFile(file, OwnerOnly.file());
+        return new LedgerFile(file, new FileOutputStream(file.toFile()));
     }
 
     @Override
@@ -61,19 +60,18 @@ public final class LedgerFile implements LedgerSink, AutoCloseable {
     /** Deletes the file if nothing was written to it, as after a load that could not start. */
     public synchronized void deleteIfEmpty() throws IOException {
         flush();
-        if (channel.size() == 0) {
+        if (Files.size(file) == 0) {
             Files.delete(file);
         }
     }
 
     @Override
     public synchronized void close() throws IOException {
-        flush();
-        try (channel) {
-            channel.force(/* metaData= */ true);
-        }
-        if (out.checkError()) {
-            throw new IOException("the write was incomplete");
+        try (stream) {
+            if (out.checkError()) {
+                throw new IOException("the write was incomplete");
+            }
+            stream.getFD().sync();
         }
     }
 }
