@@ -2,6 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.change.diff.Acknowledgements;
 import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.CriticalCause;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
@@ -83,8 +84,8 @@ public final class MarkdownDiff {
 
     /** Findings that fail the review come first, so that truncation never hides one behind an acknowledged one. */
     private String renderCriticalFindings() {
-        List<WarningCause.Critical> causes = diff.warnings(Warning.Severity.CRITICAL).stream()
-                .map(warning -> (WarningCause.Critical) warning.cause())
+        List<CriticalCause> causes = diff.warnings(Warning.Severity.CRITICAL).stream()
+                .map(warning -> (CriticalCause) warning.cause())
                 .sorted(Comparator.comparing(this::isAcknowledged))
                 .toList();
         return causes.stream()
@@ -98,7 +99,7 @@ public final class MarkdownDiff {
         return review.find(cause).filter(review::isAcknowledged).isPresent();
     }
 
-    private String renderCriticalFinding(WarningCause.Critical cause) {
+    private String renderCriticalFinding(CriticalCause cause) {
         String label = isAcknowledged(cause) ? "Critical, acknowledged" : "Critical";
         String source = review.find(cause)
                 .map(finding -> ">\n> " + Markdown.escapeName(file) + ", line "

@@ -27,7 +27,7 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
      *
      * @param lines the lines of the new topology file that are its likely cause; at least one
      */
-    public record Finding(WarningCause.Critical cause, String id, List<Integer> lines) {}
+    public record Finding(CriticalCause cause, String id, List<Integer> lines) {}
 
     /** Identifies and locates the critical findings of a diff between two valid topologies. */
     public static ChangeReview of(TopologyDiff diff, CheckedTopology before, CheckedTopology after) {
@@ -38,7 +38,7 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
         String baseline = before.hash();
         var findings = new ArrayList<Finding>();
         for (Warning warning : diff.warnings()) {
-            if (warning.cause() instanceof WarningCause.Critical cause) {
+            if (warning.cause() instanceof CriticalCause cause) {
                 String hash = Sha256.hex(baseline + "\n" + cause.facts());
                 findings.add(new Finding(
                         cause, cause.idPrefix() + "-" + hash.substring(0, ID_DIGITS), edits.linesOf(cause)));

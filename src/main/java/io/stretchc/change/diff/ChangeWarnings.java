@@ -46,7 +46,7 @@ final class ChangeWarnings {
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         if (!before.backbone().routes().equals(after.backbone().routes())) {
             RouteAuthorization.findRoutesVariable(after.backbone())
-                    .map(WarningCause.RoutesVariableOutdated::new)
+                    .map(FileCause.RoutesVariableOutdated::new)
                     .ifPresent(collector::add);
         }
         collector.checkAddresses(servers);
@@ -78,7 +78,7 @@ final class ChangeWarnings {
                         .computeIfAbsent(c.name(), k -> new ArrayList<>())
                         .add(s.path())));
         streamsByImmutableSetting.forEach(
-                (setting, names) -> add(new WarningCause.ImmutableStreamSetting(version, setting, names)));
+                (setting, names) -> add(new LimitCause.ImmutableStreamSetting(version, setting, names)));
         Map<List<SettingChange>, List<String>> streamsByDeletingChanges = new LinkedHashMap<>();
         for (StreamChange stream : streams) {
             List<SettingChange> deleting = stream.settings().stream()
@@ -90,7 +90,7 @@ final class ChangeWarnings {
                         .add(stream.path());
             }
         }
-        streamsByDeletingChanges.forEach((changes, names) -> add(new WarningCause.StreamLimitsLowered(names, changes)));
+        streamsByDeletingChanges.forEach((changes, names) -> add(new DataLoss.StreamLimitsLowered(names, changes)));
         checkDeletions(streams);
     }
 
@@ -100,21 +100,21 @@ final class ChangeWarnings {
                 .map(StreamChange::path)
                 .toList();
         if (!deleted.isEmpty()) {
-            add(new WarningCause.StreamsDeleted(deleted));
+            add(new DataLoss.StreamsDeleted(deleted));
         }
         for (StreamChange stream : streams) {
             List<ConsumerChange> reset = stream.consumers().stream()
                     .filter(consumer -> consumer.kind().losesPosition())
                     .toList();
             if (!reset.isEmpty()) {
-                add(new WarningCause.ConsumerPositionsLost(stream.path(), reset));
+                add(new DataLoss.ConsumerPositionsLost(stream.path(), reset));
             }
         }
     }
 
     private void checkClusterName(String name, String newName) {
         if (!name.equals(newName)) {
-            add(new WarningCause.ClusterRenamed(name, newName));
+            add(new DataLoss.ClusterRenamed(name, newName));
         }
     }
 
@@ -123,17 +123,17 @@ final class ChangeWarnings {
         String domain = Objects.requireNonNullElse(before.backbone().domain(), "");
         String newDomain = Objects.requireNonNullElse(after.backbone().domain(), "");
         if (!domain.equals(newDomain)) {
-            add(new WarningCause.DomainChanged(domain, newDomain));
+            add(new SettingCause.DomainChanged(domain, newDomain));
         }
         String tag = before.backbone().uniqueTag().prefix();
         String newTag = after.backbone().uniqueTag().prefix();
         if (!tag.equals(newTag)) {
-            add(new WarningCause.UniqueTagChanged(tag, newTag));
+            add(new SettingCause.UniqueTagChanged(tag, newTag));
         }
         ServerVersion version = before.backbone().version();
         ServerVersion newVersion = after.backbone().version();
         if (version != null && newVersion != null && !version.equals(newVersion)) {
-            add(new WarningCause.VersionChanged(version, newVersion));
+            add(new SettingCause.VersionChanged(version, newVersion));
         }
     }
 
@@ -145,21 +145,21 @@ final class ChangeWarnings {
                 && servers.stream()
                         .filter(s -> s.effect() == Effect.RENAMED)
                         .allMatch(ServerChange::isNextGeneration)) {
-            add(new WarningCause.NextGeneration());
+            add(new MembershipCause.NextGeneration());
         } else if (renamed > 0) {
             boolean shared =
                     servers.stream().anyMatch(s -> s.sharesAddressWith().isPresent());
-            add(new WarningCause.ServersRenamed(renamed, shared));
+            add(new MembershipCause.ServersRenamed(renamed, shared));
         } else if (joining + leaving > 1) {
-            add(new WarningCause.SeveralMembersChange(joining, leaving));
+            add(new MembershipCause.SeveralMembersChange(joining, leaving));
         }
         List<ServerChange> rerouted = servers.stream()
                 .filter(s -> s.effect() == Effect.RELOAD && s.changesSetting("cluster.routes"))
                 .toList();
         if (leaving > 0 && !rerouted.stream().allMatch(ServerChange::changesOnlyRoutes)) {
-            add(new WarningCause.RoutesDroppedWithOtherSettings());
+            add(new MembershipCause.RoutesDroppedWithOtherSettings());
         } else if (leaving > 0 && !rerouted.isEmpty()) {
-            add(new WarningCause.RoutesDropped());
+            add(new MembershipCause.RoutesDropped());
         }
     }
 
@@ -177,14 +177,14 @@ final class ChangeWarnings {
         servers.forEach(s -> s.settings().forEach(j -> changed.add(j.change().kind())));
         var warnings = new ArrayList<Warning>();
         if (changed.stream().anyMatch(k -> k.matches("cluster\\.authorization\\.(user|password|token)"))) {
-            warnings.add(new Warning(new WarningCause.RouteCredentialsChanged()));
+            warnings.add(new Warning(new RouteCause.RouteCredentialsChanged()));
         }
         if (changed.contains("cluster.tls.ca_file")
                 && (changed.contains("cluster.tls.cert_file") || changed.contains("cluster.tls.certs"))) {
-            warnings.add(new Warning(new WarningCause.RouteCertificatesChanged()));
+            warnings.add(new Warning(new RouteCause.RouteCertificatesChanged()));
         }
         if (changed.contains("cluster.tls") && count(servers, Effect.RESTART) > 0) {
-            warnings.add(new Warning(new WarningCause.RouteTlsSwitched()));
+            warnings.add(new Warning(new RouteCause.RouteTlsSwitched()));
         }
         return warnings;
     }
@@ -198,7 +198,7 @@ final class ChangeWarnings {
                 .anyMatch(server ->
                         server.cluster().equals(cluster.name()) && server.changesSetting("cluster.authorization"));
         return isSwitched && cluster.routes().size() < cluster.servers().size()
-                ? Optional.of(new Warning(new WarningCause.RouteAuthorizationWithSeeds()))
+                ? Optional.of(new Warning(new RouteCause.RouteAuthorizationWithSeeds()))
                 : Optional.empty();
     }
 
@@ -213,7 +213,7 @@ final class ChangeWarnings {
                     .ifPresent(name -> affected.add(server.name()));
         }
         return affected.size() > 1 && affected.size() == cluster.servers().size()
-                ? Optional.of(new Warning(new WarningCause.RouteCredentialsChanged()))
+                ? Optional.of(new Warning(new RouteCause.RouteCredentialsChanged()))
                 : Optional.empty();
     }
 
@@ -225,7 +225,7 @@ final class ChangeWarnings {
                 .map(ServerChange::name)
                 .toList();
         if (!readdressed.isEmpty()) {
-            add(new WarningCause.AddressesChanged(readdressed));
+            add(new SettingCause.AddressesChanged(readdressed));
         }
     }
 
@@ -236,7 +236,7 @@ final class ChangeWarnings {
                 .distinct()
                 .toList();
         if (!changed.isEmpty()) {
-            add(new WarningCause.PermissionsChanged(changed));
+            add(new SettingCause.PermissionsChanged(changed));
         }
     }
 
@@ -249,11 +249,11 @@ final class ChangeWarnings {
                     .forEach(c ->
                             lowered.computeIfAbsent(c, k -> new ArrayList<>()).add(server.name()));
         }
-        lowered.forEach((c, names) -> add(new WarningCause.ServerLimitLowered(c, names)));
+        lowered.forEach((c, names) -> add(new LimitCause.ServerLimitLowered(c, names)));
         accounts.forEach(a -> a.settings().stream()
                 .map(ClassifiedChange::change)
                 .filter(ChangeWarnings::isLoweredLimit)
-                .forEach(c -> add(new WarningCause.AccountLimitLowered(c, a.cluster()))));
+                .forEach(c -> add(new LimitCause.AccountLimitLowered(c, a.cluster()))));
     }
 
     private static boolean isLoweredLimit(SettingChange change) {

@@ -165,8 +165,7 @@ public enum DestructiveChange {
     }
 
     private String name(List<String> affected) {
-        String noun = this == ACCOUNT ? "account" : "server";
-        return noun + (affected.size() == 1 ? " " : "s ") + Messages.quoteAll(affected);
+        return Messages.quoteAfterNoun(this == ACCOUNT ? "account" : "server", affected);
     }
 
     /** Returns the keys of a topology whose change leads to this one. */

@@ -137,6 +137,6 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     }
 
     Warning toWarning() {
-        return new Warning(new WarningCause.StreamsEndangered(this));
+        return new Warning(new DataLoss.StreamsEndangered(this));
     }
 }

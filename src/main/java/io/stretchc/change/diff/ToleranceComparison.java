@@ -41,7 +41,7 @@ final class ToleranceComparison {
                     .allMatch(old -> old.recoveryObstacle().isEmpty());
             if (wasRecoverable) {
                 row.recoveryObstacle()
-                        .ifPresent(obstacle -> causes.add(new WarningCause.RecoveryLost(siteOf(row), obstacle)));
+                        .ifPresent(obstacle -> causes.add(new ReducedTolerance.RecoveryLost(siteOf(row), obstacle)));
             }
         }
         return causes;
@@ -58,12 +58,13 @@ final class ToleranceComparison {
                 return;
             }
             if (group.kind() == RaftGroup.Kind.META) {
-                causes.add(new WarningCause.MetaToleranceLost(losses));
+                causes.add(new ReducedTolerance.MetaToleranceLost(losses));
             } else {
                 streamsByLosses.computeIfAbsent(losses, k -> new ArrayList<>()).add(path);
             }
         });
-        streamsByLosses.forEach((losses, streams) -> causes.add(new WarningCause.StreamToleranceLost(streams, losses)));
+        streamsByLosses.forEach(
+                (losses, streams) -> causes.add(new ReducedTolerance.StreamToleranceLost(streams, losses)));
         return causes;
     }
 

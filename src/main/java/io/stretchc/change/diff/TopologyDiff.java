@@ -63,7 +63,7 @@ public record TopologyDiff(
                 servers,
                 findings.stream()
                         .filter(f -> !known.contains(f.code() + f.message()))
-                        .map(f -> new Warning(new WarningCause.NewFinding(f))));
+                        .map(f -> new Warning(new SettingCause.NewFinding(f))));
     }
 
     /** Leaves out unreachable servers, which cannot be compared, and warns of them. */
@@ -73,14 +73,14 @@ public record TopologyDiff(
         }
         List<ServerChange> others =
                 servers.stream().filter(s -> !unreachable.contains(s.name())).toList();
-        return with(others, Stream.of(new Warning(new WarningCause.ServersUnreachable(unreachable))));
+        return with(others, Stream.of(new Warning(new MembershipCause.ServersUnreachable(unreachable))));
     }
 
     /** Adds that hosts have not installed, adopted or fenced these servers as the topology requires. */
     public TopologyDiff withUnpreparedHosts(List<ServerLocation> unprepared) {
         return unprepared.isEmpty()
                 ? this
-                : with(servers, Stream.of(new Warning(new WarningCause.HostsUnprepared(unprepared))));
+                : with(servers, Stream.of(new Warning(new MembershipCause.HostsUnprepared(unprepared))));
     }
 
     /**
@@ -91,12 +91,12 @@ public record TopologyDiff(
     public TopologyDiff withInspectedServers(List<ServerChange> changes, Set<ServerName> fullyCompared) {
         var remaining = new ArrayList<Warning>();
         for (Warning warning : warnings) {
-            if (warning.cause() instanceof WarningCause.PartlyCompared partly) {
+            if (warning.cause() instanceof IncompleteComparison.PartlyCompared partly) {
                 List<ServerName> others = partly.servers().stream()
                         .filter(server -> !fullyCompared.contains(server))
                         .toList();
                 if (!others.isEmpty()) {
-                    remaining.add(new Warning(new WarningCause.PartlyCompared(others)));
+                    remaining.add(new Warning(new IncompleteComparison.PartlyCompared(others)));
                 }
             } else {
                 remaining.add(warning);

@@ -28,7 +28,7 @@ public record Warning(WarningCause cause) {
         files.removeAll(before.secretFiles());
         return files.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Warning(new WarningCause.NewSecretFiles(List.copyOf(files))));
+                : Optional.of(new Warning(new FileCause.NewSecretFiles(List.copyOf(files))));
     }
 
     /** How much attention a warning needs, the most first. */

@@ -174,6 +174,11 @@ public final class Messages {
         return encoded.toString();
     }
 
+    /** Lists quoted values after their noun, as in "servers `a`, `b`". */
+    public static String quoteAfterNoun(String noun, Collection<?> values) {
+        return noun + (values.size() == 1 ? " " : "s ") + quoteAll(values);
+    }
+
     /** Lists quoted values, followed by the suffix that agrees with their number, such as " is" or " are". */
     public static String quoteAllWithSuffix(Collection<?> values, String singular, String plural) {
         return quoteAll(values) + (values.size() == 1 ? singular : plural);

@@ -52,7 +52,7 @@ class ChangeReviewTest {
         String after = encrypted.replace("env: A }", "env: B }");
 
         assertThat(review(encrypted, after).findings()).singleElement().satisfies(finding -> {
-            assertThat(finding.cause()).isInstanceOf(WarningCause.EncryptionKeyLost.class);
+            assertThat(finding.cause()).isInstanceOf(DataLoss.EncryptionKeyLost.class);
             assertThat(finding.lines()).containsExactly(lineOf(after, "env: B }"));
         });
     }
@@ -72,7 +72,7 @@ class ChangeReviewTest {
                 .singleElement()
                 .extracting(ChangeReview.Finding::cause)
                 .isInstanceOfSatisfying(
-                        WarningCause.StreamToleranceLost.class,
+                        ReducedTolerance.StreamToleranceLost.class,
                         cause -> assertThat(cause.losses())
                                 .contains(
                                         new ToleranceLoss(
@@ -93,7 +93,7 @@ class ChangeReviewTest {
                 new ToleranceLoss.OfSite(new SiteName("emea")), GroupOutcome.SURVIVES, GroupOutcome.NO_QUORUM);
 
         assertThat(review(before, STRETCH).findings()).singleElement().satisfies(finding -> {
-            assertThat(((WarningCause.MetaToleranceLost) finding.cause()).losses())
+            assertThat(((ReducedTolerance.MetaToleranceLost) finding.cause()).losses())
                     .contains(loss);
             assertThat(finding.lines()).containsExactly(lineOf(STRETCH, "servers:"));
         });
@@ -105,7 +105,7 @@ class ChangeReviewTest {
 
         assertThat(review(before, before.replace("2.10.27", "2.12.15")).findings())
                 .extracting(finding ->
-                        ((WarningCause.RecoveryLost) finding.cause()).site().text())
+                        ((ReducedTolerance.RecoveryLost) finding.cause()).site().text())
                 .containsExactly("us", "emea");
     }
 
@@ -115,7 +115,7 @@ class ChangeReviewTest {
                 STRETCH.replace("      - { name: us_3,", "      - { name: us_7, host: h7 }\n      - { name: us_3,");
 
         assertThat(review(STRETCH, after).findings()).singleElement().satisfies(finding -> {
-            assertThat(((WarningCause.RecoveryLost) finding.cause()).site()).isEqualTo(new SiteName("us"));
+            assertThat(((ReducedTolerance.RecoveryLost) finding.cause()).site()).isEqualTo(new SiteName("us"));
             assertThat(finding.lines()).containsExactly(lineOf(after, "us_7"));
         });
     }

@@ -28,7 +28,7 @@ class EncryptionChangesTest {
             EK: { env: A }  | key: { env: B }, prev_key: { env: C }
             """)
     void losingTheKeyIsRefused(String before, String after) {
-        var lost = new Warning(new WarningCause.EncryptionKeyLost(
+        var lost = new Warning(new DataLoss.EncryptionKeyLost(
                 List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3"))));
 
         assertThat(obstacles(before, after)).containsExactly(lost.text());
@@ -61,7 +61,7 @@ class EncryptionChangesTest {
 
         assertThat(TopologyComparison.rolloutWarnings(comparison.servers(world.snapshot(), topology)))
                 .extracting(Warning::cause)
-                .containsExactly(new WarningCause.EncryptionKeyUnverified(List.of(new ServerName("a1"))));
+                .containsExactly(new IncompleteComparison.EncryptionKeyUnverified(List.of(new ServerName("a1"))));
     }
 
     private static List<String> obstacles(String before, String after) {

@@ -44,7 +44,7 @@ final class StreamsAtRiskTest {
     }
 
     private static WarningCause risk(DestructiveChange change, String... affected) {
-        return new WarningCause.StreamsEndangered(new StreamsAtRisk(change, List.of(affected)));
+        return new DataLoss.StreamsEndangered(new StreamsAtRisk(change, List.of(affected)));
     }
 
     @Test

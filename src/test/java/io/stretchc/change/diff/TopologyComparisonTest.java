@@ -63,7 +63,7 @@ class TopologyComparisonTest {
 
         assertThat(diff.servers()).extracting(ServerChange::effect).containsOnly(ServerChange.Effect.IMPOSSIBLE);
         assertThat(Diffs.causes(diff, Warning.Kind.CLUSTER_NAME))
-                .containsExactly(new WarningCause.ClusterRenamed("STRETCH", "OTHER"));
+                .containsExactly(new DataLoss.ClusterRenamed("STRETCH", "OTHER"));
     }
 
     @Test
@@ -72,16 +72,16 @@ class TopologyComparisonTest {
         String tls = "tls: { cluster: { cert_file: a.crt, key_file: a.key, ca_file: ca.crt } }\nsites:";
 
         assertThat(routeWarnings("defaults:", credentials, "user: a", "user: b"))
-                .containsExactly(new WarningCause.RouteCredentialsChanged());
+                .containsExactly(new RouteCause.RouteCredentialsChanged());
         assertThat(routeWarnings(
                         "sites:", tls, "a.crt, key_file: a.key, ca_file: ca.crt", "b.crt, key_file: b.key, ca_file: b"))
-                .containsExactly(new WarningCause.RouteCertificatesChanged());
+                .containsExactly(new RouteCause.RouteCertificatesChanged());
         assertThat(routeWarnings(
                         "sites:",
                         "sites:",
                         "defaults:",
                         "  unique_tag: \"rack:\"\n" + tls.replace("sites", "defaults")))
-                .containsExactly(new WarningCause.RouteTlsSwitched());
+                .containsExactly(new RouteCause.RouteTlsSwitched());
 
         assertThat(routeWarnings("defaults:", "defaults:", "defaults:", credentials))
                 .isEmpty();
@@ -104,8 +104,8 @@ class TopologyComparisonTest {
         String fewer = Topologies.STRETCH.replaceFirst(" *- \\{ name: us_3,.*\n", "");
         String also = fewer.replaceFirst("(?m)^defaults:", "defaults:\n  extra: { debug: true }");
 
-        assertThat(membershipWarnings(fewer)).containsExactly(new WarningCause.RoutesDropped());
-        assertThat(membershipWarnings(also)).containsExactly(new WarningCause.RoutesDroppedWithOtherSettings());
+        assertThat(membershipWarnings(fewer)).containsExactly(new MembershipCause.RoutesDropped());
+        assertThat(membershipWarnings(also)).containsExactly(new MembershipCause.RoutesDroppedWithOtherSettings());
     }
 
     /** Routes with credentials are in a variable. A server can reload one from a file, but not from the environment. */
@@ -123,7 +123,7 @@ class TopologyComparisonTest {
                     .isEqualTo(before.equals(included) ? List.of("cluster.routes nats://127.0.0.1:4292") : List.of());
             assertThat(diff.configurationProblems()).singleElement().asString().contains("`P_ROUTES`");
             assertThat(Diffs.causes(diff, Warning.Kind.FILES))
-                    .containsExactly(new WarningCause.RoutesVariableOutdated("P_ROUTES"));
+                    .containsExactly(new FileCause.RoutesVariableOutdated("P_ROUTES"));
         }
     }
 
@@ -168,7 +168,7 @@ class TopologyComparisonTest {
                 .singleElement()
                 .extracting(Warning::cause)
                 .isInstanceOfSatisfying(
-                        WarningCause.NewFinding.class,
+                        SettingCause.NewFinding.class,
                         c -> assertThat(c.finding().code()).isEqualTo(Code.DU101));
     }
 
@@ -191,7 +191,7 @@ class TopologyComparisonTest {
         String from = "subjects: [\"foo.>\"]";
 
         assertThat(Diffs.causes(diff(from, from + ", max_msgs: 5", null), Warning.Kind.LIMITS))
-                .containsExactly(new WarningCause.StreamLimitsLowered(
+                .containsExactly(new DataLoss.StreamLimitsLowered(
                         List.of("APP/foo"),
                         List.of(new SettingChange("max_msgs", "max_msgs", SettingChange.How.ADDED, "", "5"))));
     }
@@ -201,20 +201,20 @@ class TopologyComparisonTest {
         String from = "subjects: [\"foo.>\"]";
 
         assertThat(Diffs.causes(diff(from, from + ", storage: memory", null), Warning.Kind.LIMITS))
-                .containsExactly(new WarningCause.ImmutableStreamSetting(
+                .containsExactly(new LimitCause.ImmutableStreamSetting(
                         new ServerVersion(2, 10, 27), "storage", List.of("APP/foo")));
     }
 
     @Test
     void warningsOfClusterSettingsHaveTheOldAndTheNewValue() {
         assertThat(Diffs.causes(diff("domain: hub", "domain: core", null), Warning.Kind.DOMAIN))
-                .containsExactly(new WarningCause.DomainChanged("hub", "core"));
+                .containsExactly(new SettingCause.DomainChanged("hub", "core"));
         assertThat(Diffs.causes(
                         diff("  domain: hub", "  domain: hub\n  unique_tag: \"rack:\"", null), Warning.Kind.UNIQUE_TAG))
-                .containsExactly(new WarningCause.UniqueTagChanged("unique:", "rack:"));
+                .containsExactly(new SettingCause.UniqueTagChanged("unique:", "rack:"));
         assertThat(Diffs.causes(diff("2.10.27", "2.12.15", null), Warning.Kind.RELEASE))
                 .containsExactly(
-                        new WarningCause.VersionChanged(new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15)));
+                        new SettingCause.VersionChanged(new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15)));
     }
 
     @Test
@@ -324,7 +324,7 @@ class TopologyComparisonTest {
             assertThat(TextDiff.render(diff, ChangeReview.NONE, DiffBaseline.OTHER_TOPOLOGY, Screen.FILE))
                     .contains("`NATS_ADMIN`");
             assertThat(Diffs.causes(diff, Warning.Kind.VARIABLE))
-                    .map(c -> ((WarningCause.VariableUnreadable) c).variable())
+                    .map(c -> ((IncompleteComparison.VariableUnreadable) c).variable())
                     .filteredOn(v -> v.name().equals("NATS_ADMIN"))
                     .anyMatch(v -> v.firstUse().toString().startsWith("STRETCH/accounts.conf:"));
             assertThat(diff.warnings()).noneMatch(w -> w.text().contains("hunter2"));

@@ -13,6 +13,7 @@ import io.stretchc.language.diag.Span;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.ConsumerDifference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,52 +40,55 @@ class WarningCauseTest {
         var site = new ToleranceLoss.OfSite(new SiteName("us"));
         var causes = new ArrayList<WarningCause>();
         for (DestructiveChange change : DestructiveChange.values()) {
-            causes.add(new WarningCause.StreamsEndangered(new StreamsAtRisk(change, List.of("n1"))));
+            causes.add(new DataLoss.StreamsEndangered(new StreamsAtRisk(change, List.of("n1"))));
         }
         causes.addAll(List.of(
-                new WarningCause.EncryptionKeyLost(servers),
-                new WarningCause.EncryptionKeyUnverified(servers),
-                new WarningCause.ClusterRenamed("A", "B"),
-                new WarningCause.DomainChanged("", "hub"),
-                new WarningCause.UniqueTagChanged("unique:", "rack:"),
-                new WarningCause.VersionChanged(older, newer),
-                new WarningCause.VersionChanged(newer, older),
-                new WarningCause.NextGeneration(),
-                new WarningCause.ServersRenamed(1, /* sharesAddress= */ true),
-                new WarningCause.ServersRenamed(2, /* sharesAddress= */ false),
-                new WarningCause.SeveralMembersChange(2, 3),
-                new WarningCause.RoutesDropped(),
-                new WarningCause.RoutesDroppedWithOtherSettings(),
-                new WarningCause.ServersUnreachable(servers),
-                new WarningCause.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
-                new WarningCause.RouteCredentialsChanged(),
-                new WarningCause.RouteAuthorizationWithSeeds(),
-                new WarningCause.RouteCertificatesChanged(),
-                new WarningCause.RouteTlsSwitched(),
-                new WarningCause.AddressesChanged(servers),
-                new WarningCause.ServerLimitLowered(limit, servers),
-                new WarningCause.AccountLimitLowered(limit, "A"),
-                new WarningCause.StreamLimitsLowered(
+                new DataLoss.EncryptionKeyLost(servers),
+                new DataLoss.StreamsDeleted(List.of("APP/foo")),
+                new DataLoss.ConsumerPositionsLost(
+                        "APP/foo", List.of(new ConsumerChange("billing", ConsumerDifference.Kind.DELETE, List.of()))),
+                new IncompleteComparison.EncryptionKeyUnverified(servers),
+                new DataLoss.ClusterRenamed("A", "B"),
+                new SettingCause.DomainChanged("", "hub"),
+                new SettingCause.UniqueTagChanged("unique:", "rack:"),
+                new SettingCause.VersionChanged(older, newer),
+                new SettingCause.VersionChanged(newer, older),
+                new MembershipCause.NextGeneration(),
+                new MembershipCause.ServersRenamed(1, /* sharesAddress= */ true),
+                new MembershipCause.ServersRenamed(2, /* sharesAddress= */ false),
+                new MembershipCause.SeveralMembersChange(2, 3),
+                new MembershipCause.RoutesDropped(),
+                new MembershipCause.RoutesDroppedWithOtherSettings(),
+                new MembershipCause.ServersUnreachable(servers),
+                new MembershipCause.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
+                new RouteCause.RouteCredentialsChanged(),
+                new RouteCause.RouteAuthorizationWithSeeds(),
+                new RouteCause.RouteCertificatesChanged(),
+                new RouteCause.RouteTlsSwitched(),
+                new SettingCause.AddressesChanged(servers),
+                new LimitCause.ServerLimitLowered(limit, servers),
+                new LimitCause.AccountLimitLowered(limit, "A"),
+                new DataLoss.StreamLimitsLowered(
                         List.of("APP/foo"), List.of(SettingChange.changed("max_msgs", "100", "10"))),
-                new WarningCause.StreamToleranceLost(
+                new ReducedTolerance.StreamToleranceLost(
                         List.of("APP/foo"),
                         List.of(
                                 new ToleranceLoss(site, GroupOutcome.NO_QUORUM, GroupOutcome.LOST),
                                 new ToleranceLoss(
                                         new ToleranceLoss.OfServers(1), GroupOutcome.SURVIVES, GroupOutcome.LOST))),
-                new WarningCause.MetaToleranceLost(
+                new ReducedTolerance.MetaToleranceLost(
                         List.of(new ToleranceLoss(site, GroupOutcome.SURVIVES, GroupOutcome.NO_QUORUM))),
-                new WarningCause.RecoveryLost(site.site(), "Obstacle."),
-                new WarningCause.LifecycleChanged(List.of("stop")),
-                new WarningCause.PermissionsChanged(List.of("APP")),
-                new WarningCause.ImmutableStreamSetting(newer, "storage", List.of("APP/foo")),
-                new WarningCause.NewFinding(
+                new ReducedTolerance.RecoveryLost(site.site(), "Obstacle."),
+                new SettingCause.LifecycleChanged(List.of("stop")),
+                new SettingCause.PermissionsChanged(List.of("APP")),
+                new LimitCause.ImmutableStreamSetting(newer, "storage", List.of("APP/foo")),
+                new SettingCause.NewFinding(
                         Diagnostic.of(Code.DU101, "t.yaml", Span.START, List.of(), "Message.\n\nFix.")),
-                new WarningCause.NewSecretFiles(List.of("secrets/a.conf")),
-                new WarningCause.NewReferencedFiles(List.of("accounts.conf")),
-                new WarningCause.RoutesVariableOutdated("P_ROUTES"),
-                new WarningCause.VariableUnreadable(new UnreadableVariable("PW", location)),
-                new WarningCause.PartlyCompared(servers)));
+                new FileCause.NewSecretFiles(List.of("secrets/a.conf")),
+                new FileCause.NewReferencedFiles(List.of("accounts.conf")),
+                new FileCause.RoutesVariableOutdated("P_ROUTES"),
+                new IncompleteComparison.VariableUnreadable(new UnreadableVariable("PW", location)),
+                new IncompleteComparison.PartlyCompared(servers)));
         return causes;
     }
 }

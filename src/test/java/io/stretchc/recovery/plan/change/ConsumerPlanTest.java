@@ -3,10 +3,10 @@ package io.stretchc.recovery.plan.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.change.diff.CriticalCause;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
-import io.stretchc.change.diff.WarningCause;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
@@ -184,7 +184,7 @@ class ConsumerPlanTest {
 
         assertThat(diff.hasDifferences()).isTrue();
         assertThat(diff.warnings(Warning.Severity.CRITICAL).stream()
-                        .map(warning -> ((WarningCause.Critical) warning.cause()).idPrefix())
+                        .map(warning -> ((CriticalCause) warning.cause()).idPrefix())
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(findings);
         assertThat(Diffs.of(topologyWith(settings), topologyWith(settings), null)

@@ -1,0 +1,235 @@
+package io.stretchc.change.diff;
+
+import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** A change that deletes data, or makes it unavailable. */
+public sealed interface DataLoss extends CriticalCause {
+    /** nats-server would delete streams, or no longer serve them. */
+    record StreamsEndangered(StreamsAtRisk risk) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.STREAMS;
+        }
+
+        @Override
+        public String impact() {
+            return risk.impact();
+        }
+
+        @Override
+        public String detail() {
+            return risk.cause() + " " + risk.remedy();
+        }
+
+        @Override
+        public String idPrefix() {
+            return "streams-at-risk";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(risk.change().name(), risk.affected());
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return risk.change().causingKeys();
+        }
+    }
+
+    /** Servers lose the key with which their stores are encrypted. */
+    record EncryptionKeyLost(List<ServerName> servers) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.STREAMS;
+        }
+
+        @Override
+        public String impact() {
+            return "The encrypted data on " + Messages.quoteAfterNoun("server", servers) + " would become unreadable.";
+        }
+
+        @Override
+        public String detail() {
+            return Messages.joinLines("""
+                    The JetStream encryption key is removed or replaced. To rotate it (2.10 and later), set the new
+                    key as `key` and the old one as `prev_key`, apply, and then remove `prev_key`. To turn
+                    encryption off, add new servers without a key, and then remove the old ones.""");
+        }
+
+        @Override
+        public String idPrefix() {
+            return "encryption-key";
+        }
+
+        @Override
+        public List<?> facts() {
+            return servers;
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("extra");
+        }
+    }
+
+    /** The cluster gets another name. */
+    record ClusterRenamed(String before, String after) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.CLUSTER_NAME;
+        }
+
+        @Override
+        public String impact() {
+            return "All streams would become unavailable.";
+        }
+
+        @Override
+        public String detail() {
+            return Messages.format("""
+                    The cluster name changes from `%s` to `%s`, and servers do not find their streams under a new
+                    name. Keep the name, or build a new cluster and migrate the streams to it.""", before, after);
+        }
+
+        @Override
+        public String idPrefix() {
+            return "cluster-name";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(before, after);
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("cluster");
+        }
+    }
+
+    /** Identical new limits may delete messages of these streams, each given as {@code account/name}. */
+    record StreamLimitsLowered(List<String> streams, List<SettingChange> changes) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.LIMITS;
+        }
+
+        @Override
+        public String impact() {
+            return "Messages of " + Messages.quoteAfterNoun("stream", streams) + " may be permanently deleted.";
+        }
+
+        @Override
+        public String detail() {
+            String values = changes.stream().map(SettingChange::describe).collect(Collectors.joining(", "));
+            return Messages.format("""
+                    Retention is reduced: %s. When you apply this change, nats-server immediately deletes every message
+                    that the new settings do not retain. To keep a copy, back up the stream first with `stretchc backup`.""", values);
+        }
+
+        @Override
+        public String idPrefix() {
+            return "message-deletion";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(
+                    streams,
+                    changes.stream()
+                            .map(c -> List.of(c.name(), c.before(), c.after()))
+                            .toList());
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return changes.stream().map(SettingChange::name).collect(Collectors.toSet());
+        }
+    }
+
+    /** Streams, each given as {@code account/name}, are declared absent. */
+    record StreamsDeleted(List<String> streams) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.DELETION;
+        }
+
+        @Override
+        public String impact() {
+            return "All messages and consumers of " + Messages.quoteAfterNoun("stream", streams)
+                    + " will be permanently deleted.";
+        }
+
+        @Override
+        public String detail() {
+            return "The topology has `state: absent`. To keep a copy, run `stretchc backup` first.";
+        }
+
+        @Override
+        public String idPrefix() {
+            return "stream-deletion";
+        }
+
+        @Override
+        public List<?> facts() {
+            return streams;
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("state");
+        }
+    }
+
+    /** Consumers of a stream, which is given as {@code account/name}, are deleted or recreated. */
+    record ConsumerPositionsLost(String stream, List<ConsumerChange> consumers) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.DELETION;
+        }
+
+        @Override
+        public String impact() {
+            List<String> names = consumers.stream().map(ConsumerChange::name).toList();
+            return Messages.format("The [position|positions] of %s on stream `%s` will be lost.", names, stream);
+        }
+
+        @Override
+        public String detail() {
+            return Messages.joinLines("""
+                    A consumer is deleted if it has `state: absent`, and recreated if nats-server cannot update a changed
+                    setting. A recreated consumer starts again from its `deliver_policy`. To keep a position, revert the change.""");
+        }
+
+        @Override
+        public String idPrefix() {
+            return "consumer-position";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(
+                    stream,
+                    consumers.stream()
+                            .map(consumer -> List.of(consumer.name(), consumer.kind(), consumer.settings()))
+                            .toList());
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("consumers");
+        }
+
+        @Override
+        public List<String> streams() {
+            return List.of(stream);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.stretchc.change.diff;
+
+import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
+
+/** A file or variable that the operator must provide before the change. */
+public sealed interface FileCause extends WarningCause {
+    @Override
+    default Kind kind() {
+        return Kind.FILES;
+    }
+
+    /** The new topology includes files with secrets that the former one does not. */
+    record NewSecretFiles(List<String> files) implements FileCause {
+        @Override
+        public String describe() {
+            return Messages.format("""
+                    Servers will fail to reload or start without these new secret files: %s. Copy them next to
+                    `accounts.conf` on each host first.""", files);
+        }
+    }
+
+    /** The compiled configurations read files that the running ones do not. */
+    record NewReferencedFiles(List<String> files) implements FileCause {
+        @Override
+        public String describe() {
+            return Messages.format("""
+                    Servers will fail to reload or start without these files, which only the compiled configurations
+                    use: %s. Copy them to each host first.""", files);
+        }
+    }
+
+    /** The routes change, and servers read them from a variable that the operator must update. */
+    record RoutesVariableOutdated(String variable) implements FileCause {
+        @Override
+        public String describe() {
+            return RouteAuthorization.describeVariableUpdate(variable);
+        }
+    }
+}

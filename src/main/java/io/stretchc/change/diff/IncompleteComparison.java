@@ -1,0 +1,59 @@
+package io.stretchc.change.diff;
+
+import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.compiler.conf.UnreadableVariable;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
+
+/** Something that could not be compared. */
+public sealed interface IncompleteComparison extends WarningCause {
+    /** Encrypted servers differ in an unknown setting, which may be the key. */
+    record EncryptionKeyUnverified(List<ServerName> servers) implements IncompleteComparison {
+        @Override
+        public Kind kind() {
+            return Kind.STREAMS;
+        }
+
+        @Override
+        public String describe() {
+            return Messages.format("""
+                    The encrypted data on %s may be unreadable after a restart. The configuration differs in a
+                    setting that servers do not report, which may be the JetStream encryption key. Create the plan
+                    again with `--from`, naming the topology or the configuration files that are deployed now.""", Messages.quoteAfterNoun("server", servers));
+        }
+    }
+
+    /** An environment variable has a value that no server can parse. */
+    record VariableUnreadable(UnreadableVariable variable) implements IncompleteComparison {
+        @Override
+        public Kind kind() {
+            return Kind.VARIABLE;
+        }
+
+        @Override
+        public String describe() {
+            return variable.describe();
+        }
+    }
+
+    /** Only the settings that these servers report were compared. */
+    record PartlyCompared(List<ServerName> servers) implements IncompleteComparison {
+        @Override
+        public Kind kind() {
+            return Kind.UNSEEN;
+        }
+
+        @Override
+        public Warning.Severity severity() {
+            return Warning.Severity.INFO;
+        }
+
+        @Override
+        public String describe() {
+            return Messages.format("""
+                    Only the reported settings of %s were compared. Other settings may differ too, and may need a
+                    restart. To compare all settings, run `stretchc verify TOPOLOGY --config FILE`.""", Messages.quoteAfterNoun("server", servers));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.stretchc.change.diff;
+
+import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.platform.text.Messages;
+
+/** A change of the routes that would partition the servers. */
+public sealed interface RouteCause extends WarningCause {
+    @Override
+    default Kind kind() {
+        return Kind.ROUTES;
+    }
+
+    /** The credentials of the routes are replaced in one step. */
+    record RouteCredentialsChanged() implements RouteCause {
+        @Override
+        public String describe() {
+            return Messages.joinLines("""
+                    The route credentials cannot be changed in one step. The first server with the new credentials
+                    would be partitioned from the others. Apply two separate changes: first remove `authorization`,
+                    then add it with the new credentials.""");
+        }
+    }
+
+    /** Route authorization is added or removed, while the servers list only seed routes. */
+    record RouteAuthorizationWithSeeds() implements RouteCause {
+        @Override
+        public String describe() {
+            return Messages.joinLines("""
+                    Route authorization cannot be added or removed with seed routes. An updated server would be
+                    partitioned, because only servers that have the credentials can open a route to one that requires
+                    them. Apply `routes.mode: full_mesh` first, and return to `seeds` afterwards.""");
+        }
+    }
+
+    /** The CA and the certificates of the routes are replaced in one step. */
+    record RouteCertificatesChanged() implements RouteCause {
+        @Override
+        public String describe() {
+            return Messages.joinLines("""
+                    The CA and the certificates of the routes cannot be changed in one step. Updated servers and the
+                    others would reject each other's connections. Apply three separate changes: a `ca_file` with
+                    both CAs, then the new certificates, then a `ca_file` with only the new CA.""");
+        }
+    }
+
+    /** TLS of the routes is switched on or off while servers restart. */
+    record RouteTlsSwitched() implements RouteCause {
+        @Override
+        public String describe() {
+            return Messages.joinLines("""
+                    Route TLS cannot be turned on or off in a change that also restarts servers. A restarted server
+                    would be partitioned from the others. Apply the change of `tls` on its own first: it only needs
+                    a reload, which keeps the routes open.""");
+        }
+    }
+}
