@@ -198,7 +198,7 @@ public sealed interface DataLoss extends CriticalCause {
         @Override
         public String impact() {
             List<String> names = consumers.stream().map(ConsumerChange::name).toList();
-            return Messages.format("The [position|positions] of %s on stream `%s` will be lost.", names, stream);
+            return Messages.format("On stream `%s`, %s will lose [its position|their positions].", stream, names);
         }
 
         @Override
